@@ -28,6 +28,13 @@ struct ChannelTests {
         }
     }
 
+    @Test func longOutputIsSeveralMessages() {
+        let channels = ChannelProtocol(version: 4, isBase64: false)
+        var frames = channels.encode(channel: 1, ByteBuffer(repeating: 7, count: 32_770))
+        #expect(frames.readBytes(length: 5) == [0x82, 126, 0x80, 0x01, 1])
+        #expect(Array(frames.readableBytesView.dropFirst(32_768)) == [0x82, 3, 1, 7, 7])
+    }
+
     @Test func base64IsCollected() throws {
         let channels = ChannelProtocol(version: 4, isBase64: true)
         var frame = channels.encode(channel: 2, ByteBuffer(string: "hello"))

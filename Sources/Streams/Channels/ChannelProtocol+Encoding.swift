@@ -2,8 +2,23 @@ internal import FoundationEssentials
 package import NIOCore
 
 extension ChannelProtocol {
-    /// The frame of one message on a channel.
+    /// Kubernetes copies streams in pieces of this size, and some clients refuse messages that are much larger.
+    private static let payloadBytesMax = 32 * 1024
+
+    /// The frames that carry bytes on a channel: one message, or several where they are many.
     package func encode(channel: UInt8, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
+        guard payload.readableBytes > Self.payloadBytesMax else {
+            return self.frame(channel: channel, payload, mask: mask)
+        }
+        var (rest, frames) = (payload, ByteBuffer())
+        while rest.readableBytes > 0, let piece = rest.readSlice(length: min(rest.readableBytes, Self.payloadBytesMax))
+        {
+            frames.writeImmutableBuffer(self.frame(channel: channel, piece, mask: mask))
+        }
+        return frames
+    }
+
+    private func frame(channel: UInt8, _ payload: ByteBuffer, mask: UInt32?) -> ByteBuffer {
         var message = ByteBuffer()
         guard self.isBase64 else {
             message.reserveCapacity(payload.readableBytes + 1)
