@@ -67,6 +67,8 @@ int martlet_make_node(int directory, const char *name, unsigned mode, unsigned m
 
 int martlet_lock(int descriptor) { return flock(descriptor, LOCK_EX | LOCK_NB) == 0 ? 0 : -errno; }
 
+void martlet_start_writeback(int descriptor) { sync_file_range(descriptor, 0, 0, SYNC_FILE_RANGE_WRITE); }
+
 int martlet_sync_filesystem(int descriptor) { return syncfs(descriptor) == 0 ? 0 : -errno; }
 
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size) {

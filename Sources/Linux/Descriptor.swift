@@ -112,6 +112,9 @@ package final class Descriptor: Sendable {
         guard retried({ fsync(self.number) }) == 0 else { throw SyscallError(call: "fsync", errno: Glibc.errno) }
     }
 
+    /// Starts writeback of what was written so far, and does not wait: a later sync has that much less to wait for.
+    package func startWriteback() { martlet_start_writeback(self.number) }
+
     /// Makes everything written to its file system durable (syncfs(2)).
     package func syncFileSystem() throws(SyscallError) {
         try checked(martlet_sync_filesystem(self.number), "syncfs")

@@ -73,6 +73,8 @@ enum LayerExtractor {
                 let count = try reader.read(into: buffer)
                 if count == 0 { break }
                 try file.writeAll(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
+                // Large files reach the disk while the rest is unpacked; small ones are better written together.
+                if count == buffer.count { file.startWriteback() }
             }
             try writer.finish(file, attributes)
         }

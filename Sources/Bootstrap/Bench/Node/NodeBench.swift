@@ -63,12 +63,13 @@ struct NodeBench {
         let registry = try BenchRegistry(in: directory)
         defer { registry.stop() }
         for index in 0..<self.pulls {
-            let payload = (0..<Self.payloadBytes / 8).flatMap { _ in
-                withUnsafeBytes(of: UInt64.random(in: 0 ... .max), Array.init)
-            }
+            var payload = [UInt8](repeating: 0, count: Self.payloadBytes)
+            _ = try payload.withUnsafeMutableBytes { try Descriptor(path: "/dev/urandom", .readOnly).read(into: $0) }
             let layout = try await self.makeImage(in: directory + "/pull", "pull-\(index)", payload: payload)
             let name = try await registry.push(layout, name: "pull-\(index)")
             for (position, runtime) in runtimes.enumerated() {
+                // Neither shall wait for what the other, or the making of the image, has left unwritten.
+                try Descriptor(path: directory, .directory).syncFileSystem()
                 results[position].pull.append(try await runtime.pull(name))
             }
         }

@@ -120,6 +120,7 @@ final class BlobDownload: Sendable {
                 }
                 self.received.add(Int64(chunk.readableBytes), ordering: .relaxed)
             }
+            file.startWriteback()
         }
         self.onWrite()
     }
