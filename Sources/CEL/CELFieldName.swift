@@ -25,6 +25,12 @@ package enum CELFieldName {
         return Self.isIdentifier(text) ? text : nil
     }
 
+    /// All names that reach a field: since Kubernetes 1.31 a reserved word needs no escaping.
+    package static func spellings(_ name: String) -> [String] {
+        guard let escaped = Self.escaped(name) else { return [] }
+        return Self.words.contains(name) ? [escaped, name] : [escaped]
+    }
+
     /// Whether a name may be written as it is.
     package static func isIdentifier(_ name: String) -> Bool {
         guard let first = name.utf8.first, !(0x30...0x39).contains(first) else { return false }

@@ -30,7 +30,7 @@ extension CELType {
         // Names are written as expressions write them.
         for field in schema.fields {
             if field.isInline, let inner = field.message, let type = Self.field(name, of: inner) { return type }
-            if let json = field.json, CELFieldName.escaped(json) == name { return Self.type(of: field) }
+            if let json = field.json, CELFieldName.spellings(json).contains(name) { return Self.type(of: field) }
         }
         return nil
     }

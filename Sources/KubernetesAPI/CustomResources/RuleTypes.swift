@@ -45,7 +45,9 @@ enum RuleTypes {
                     default: break
                     }
                 }
-                return schema.properties.first { CELFieldName.escaped($0.key) == name }.map { CELType($0.value) }
+                return schema.properties.first { CELFieldName.spellings($0.key).contains(name) }.map {
+                    CELType($0.value)
+                }
             }
         )
     }

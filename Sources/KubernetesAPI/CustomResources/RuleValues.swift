@@ -15,10 +15,9 @@ enum RuleValues {
         case .array(let elements): return .list(elements.map { Self.value($0, schema?.items) })
         case .object(let object):
             let isMap = schema?.additional != nil || schema == nil
-            let entries = object.members.sorted { $0.key.precedesInBytes($1.key) }.compactMap { member in
-                (isMap ? member.key : CELFieldName.escaped(member.key)).map { name in
-                    (name, Self.value(member.value, schema?.member(member.key)))
-                }
+            let entries = object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
+                let value = Self.value(member.value, schema?.member(member.key))
+                return (isMap ? [member.key] : CELFieldName.spellings(member.key)).map { ($0, value) }
             }
             return .map(CELMap(entries))
         }
