@@ -225,7 +225,7 @@ struct MctlForwardTests {
                         until_true grep -q Starting $D/log
                         cat $D/log >$answers; "$@" >>$answers 2>&1
                         end $pid
-                        sed -i "s/$number/PORT/g" $answers
+                        sed -i "s/:$number/:PORT/g" $answers
                     done
                     diff $D/answers.kubectl $D/answers.mctl && echo same
                 }

@@ -69,7 +69,8 @@ struct OutgrowTests {
         #expect(Int(output["leader"] ?? "") != nil, "\(output)")
         // A write whose answer was lost may have happened: it alone is told as an error. The others just took longer.
         let created = Int(output["created"]?.split(separator: "\n").first ?? "") ?? 0
-        #expect(created >= 118, "\(output["created"] ?? "")")
+        // Each client may lose two: one with its connection, and one that a follower hands to the dead leader.
+        #expect(created >= 116, "\(output["created"] ?? "")")
         let stored = Int(output["stored"] ?? "") ?? 0
         #expect(stored >= created && stored <= 120, "\(output["stored"] ?? "")")
         #expect(output["watched"] == "\(stored)", "\(output["watched"] ?? "")")
