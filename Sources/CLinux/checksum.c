@@ -16,6 +16,10 @@ static uint32_t portable_crc32c(uint32_t crc, const unsigned char *bytes, size_t
 #if defined(__x86_64__)
 __attribute__((target("sse4.2")))
 static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t count) {
+    /* Stored values are seldom in the cache, and lie apart, where the processor does not read ahead by itself. */
+    for (size_t ahead = 64; ahead < count && ahead < 8192; ahead += 64) {
+        __builtin_prefetch(bytes + ahead);
+    }
     uint64_t wide = crc;
     for (; count >= 8; bytes += 8, count -= 8) {
         uint64_t word;

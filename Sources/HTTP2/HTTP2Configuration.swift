@@ -1,8 +1,10 @@
 /// The limits and windows of one side of a connection.
 package struct HTTP2Configuration: Hashable, Sendable {
+    /// The most content of a TLS record (RFC 8446 §5.1).
+    package static let tlsRecordBytes = 16 * 1024
+
     /// Pieces of a body of at least so many bytes leave as buffers of their own; smaller ones are gathered with the
-    /// frames around them. Where each buffer costs something, as each is a record of TLS, everything is better
-    /// gathered.
+    /// frames around them. Under TLS each buffer is a record, so that all is better gathered that does not fill one.
     package var ownBufferBytesMin = 4096
     /// Accept messages that break HTTP's own rules, as those of old gRPC clients do, which put the path of a unix
     /// socket into `:authority`. For peers that are trusted anyway; heads may then lack pseudo fields.

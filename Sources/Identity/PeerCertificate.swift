@@ -1,4 +1,5 @@
 package import Core
+internal import Crypto
 internal import Foundation
 internal import SwiftASN1
 internal import X509
@@ -22,6 +23,8 @@ package struct PeerCertificate: Hashable, Sendable {
     package let allowsClient: Bool
     /// Whether it may be used to prove a server.
     package let allowsServer: Bool
+    /// The SHA-256 digest of its DER encoding, in hexadecimal.
+    package let fingerprint: String
 
     /// Reads DER bytes, as TLS hands them over.
     package init(der: [UInt8]) throws(IdentityError) {
@@ -61,6 +64,9 @@ package struct PeerCertificate: Hashable, Sendable {
                 organizations.append(attribute.value.description)
             }
         }
+        var der = DER.Serializer()
+        try der.serialize(certificate)
+        self.fingerprint = SHA256.hash(data: der.serializedBytes).map { String(format: "%02x", $0) }.joined()
         self.commonName = commonName
         self.organizations = organizations
         var dnsNames: [String] = []

@@ -54,7 +54,7 @@ struct SigningRequestTests {
             (Self.body(pem, signer: "signer"), #"spec.signerName: Invalid value: "signer": \#(form)"#),
             (
                 Self.body(pem, signer: ""),
-                #"[spec.signerName: Required value, spec.signerName: Invalid value: "": \#(form)]"#
+                "spec.signerName: Required value"
             ),
             (
                 Self.body(pem, signer: "local/a"),
@@ -155,7 +155,7 @@ struct SigningRequestTests {
                 #"CertificateSigningRequest.certificates.k8s.io "r" is invalid: status.certificate: Invalid value: "#
                 + #""<certificate data>": "#
             let none = try await set("none")
-            #expect(none["message"]?.string == start + "must contain one or more CERTIFICATE PEM blocks")
+            #expect(none["message"]?.string == start + "must contain at least one CERTIFICATE PEM block")
             let key = try await set(server.authority.privateKeyPEM)
             let found = #"only CERTIFICATE PEM blocks are allowed, found "PRIVATE KEY""#
             #expect(key["message"]?.string == start + found)

@@ -21,7 +21,7 @@ struct KubectlExploringTests {
                 k version | grep -oE 'Server Version: v1.32'
                 k get --raw '/readyz?verbose' | tail -1
                 echo "== who"
-                k auth whoami
+                k auth whoami | head -3 | tr -s ' '
                 k auth can-i --list | grep -cE '^\\*\\.\\* +\\[\\] +\\[\\] +\\[\\*\\]'
                 k auth can-i create pods --as=bob; k auth can-i create pods
                 k auth can-i --list --as=bob | grep -E 'selfsubjectreviews'
@@ -75,9 +75,9 @@ struct KubectlExploringTests {
             readyz check passed
             """,
             "who": """
-            ATTRIBUTE   VALUE
-            Username    kubernetes-admin
-            Groups      [system:masters system:authenticated]
+            ATTRIBUTE VALUE
+            Username kubernetes-admin
+            Groups [system:masters system:authenticated]
             1
             no
             yes

@@ -65,7 +65,7 @@ struct KubectlWritingTests {
                 until_true issued
                 k get csr bob -o jsonpath='{.status.certificate}' | base64 -d > $D/bob.crt
                 k --client-certificate=$D/bob.crt --client-key=$D/bob.key --kubeconfig=/dev/null \\
-                    --server=https://127.0.0.1:6443 --insecure-skip-tls-verify auth whoami | tail -2
+                    --server=https://127.0.0.1:6443 --insecure-skip-tls-verify auth whoami | sed -n 2,3p | tr -s ' '
                 k get csr --no-headers | sed -E 's/ +[0-9]+s +/ AGE /'
                 """
         )
@@ -132,8 +132,8 @@ struct KubectlWritingTests {
             eve AGE kubernetes.io/kube-apiserver-client   kubernetes-admin   <none>   Pending
             certificatesigningrequest.certificates.k8s.io/bob approved
             certificatesigningrequest.certificates.k8s.io/eve denied
-            Username    bob
-            Groups      [dev system:authenticated]
+            Username bob
+            Groups [dev system:authenticated]
             bob AGE kubernetes.io/kube-apiserver-client   kubernetes-admin   <none>   Approved,Issued
             eve AGE kubernetes.io/kube-apiserver-client   kubernetes-admin   <none>   Denied
             """,

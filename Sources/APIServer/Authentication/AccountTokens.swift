@@ -48,7 +48,7 @@ struct AccountTokens: TokenVerifier {
             user.extra[Self.extraPrefix + "node-name"] = [node.name]
             user.extra[Self.extraPrefix + "node-uid"] = [node.uid]
         }
-        user.extra[Self.extraPrefix + "credential-id"] = ["JTI=\(claims.tokenID)"]
+        user.extra[User.credentialID] = ["JTI=\(claims.tokenID)"]
         return Authentication(user: user, audiences: audiences.filter(claims.audiences.contains))
     }
 

@@ -44,6 +44,7 @@ struct Authenticator: Sendable {
             !certificate.commonName.isEmpty
         else { return nil }
         var user = User(name: certificate.commonName, groups: certificate.organizations)
+        user.extra[User.credentialID] = ["X509SHA256=" + certificate.fingerprint]
         if !user.groups.contains(User.authenticatedGroup) { user.groups.append(User.authenticatedGroup) }
         return user
     }

@@ -105,7 +105,7 @@ final class OpenIDTokens: TokenVerifier {
             user.uid = uid
         }
         user.extra = try self.programs.extra(claims)
-        if let id = claims["jti"]?.string { user.extra["authentication.kubernetes.io/credential-id"] = ["JTI=\(id)"] }
+        if let id = claims["jti"]?.string { user.extra[User.credentialID] = ["JTI=\(id)"] }
         try self.programs.check(user)
         return user
     }

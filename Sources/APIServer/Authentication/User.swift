@@ -8,6 +8,8 @@ struct User: Hashable, Sendable {
 
     static let anonymousName = "system:anonymous"
     static let mastersGroup = "system:masters"
+    /// The key among the extras that identifies the token or client certificate of a request.
+    static let credentialID = "authentication.kubernetes.io/credential-id"
     static let authenticatedGroup = "system:authenticated"
 
     /// Nobody in particular.

@@ -59,7 +59,7 @@ struct CustomConverter: Sendable {
             converted = try await self.ask(places.map { parsed[$0] }, to: apiVersion)
         } catch {
             let cause = (error as? StatusError)?.status.message ?? "\(error)"
-            throw StatusError.internalError("conversion webhook for \(kind) failed: \(cause)")
+            throw StatusError(.unknown, "conversion webhook for \(kind) failed: \(cause)")
         }
         for (place, object) in zip(places, converted) {
             result[place] = try Self.checked(object, parsed[place], apiVersion, kind)

@@ -132,10 +132,13 @@ final class CustomResourceDefinitions: Sendable {
         let status = DefinitionStatus.accepting(definition, among: others, now: now)
         guard status != definition.status else { return }
         self.anticipate(status, of: definition)
-        _ = try await self.objects.update(namespace: "", name: name) { current in
-            var current = Definition(underlying: current)
+        var call = try self.service.internalCall(Definition.self, namespace: "", name: name)
+        call.subresource = "status"
+        _ = try await self.objects.update(namespace: "", name: name) { old in
+            var current = Definition(underlying: old)
             guard current.metadata.deletionTimestamp == nil else { return .none }
             current.status = DefinitionStatus.accepting(current, among: others, now: now)
+            try FieldTracking(call, now: now).update(&current.underlying, from: old)
             return .write(current.underlying)
         }
     }

@@ -38,7 +38,11 @@ struct AggregatedDiscovery {
             $0.verbs = definition.discoveredVerbs.map(\.rawValue)
             $0.shortNames = definition.shortNames
             $0.categories = definition.categories
-            $0.subresources = definition.subresources.sorted { $0.name < $1.name }.map { subresource in
+            // Of custom resources the status comes first.
+            let subresources =
+                definition.custom == nil
+                ? definition.subresources.sorted { $0.name < $1.name } : definition.subresources
+            $0.subresources = subresources.map { subresource in
                 APIDiscoveryV2.APISubresourceDiscovery {
                     $0.subresource = subresource.name
                     $0.responseKind = Self.kind(subresource.kind)

@@ -11,8 +11,8 @@ struct ListItem {
 
     /// A stored object as it is, with its resource version; nil where it is not stored as protobuf.
     init?(_ stored: StoredValue) {
-        guard let envelope = StoredEnvelope(stored.value) else { return nil }
-        self.init(stored.value[envelope.raw], suffix: StoredEnvelope.resourceVersionSuffix(stored.modRevision))
+        guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else { return nil }
+        self.init(stored.value[raw], suffix: StoredEnvelope.resourceVersionSuffix(stored.modRevision))
     }
 
     /// - Parameter protobuf: the object's bytes.
@@ -34,7 +34,9 @@ struct ListItem {
     }
 
     private static func head(count: Int) -> [UInt8] {
-        var head: [UInt8] = [2 << 3 | 2]
+        var head: [UInt8] = []
+        head.reserveCapacity(8)
+        head.append(2 << 3 | 2)
         head.appendVarint(UInt64(count))
         return head
     }
@@ -44,8 +46,9 @@ struct ListItem {
     /// How many bytes a stored value's object has in a protobuf list; nil where it is not stored as protobuf.
     static func count(of value: Span<UInt8>, revision: Int64) -> Int? {
         guard let place = StoredEnvelope.places(in: value)?.raw else { return nil }
-        let count = place.count + StoredEnvelope.resourceVersionSuffix(revision).count
-        return Self.head(count: count).count + count
+        let count = place.count + StoredEnvelope.resourceVersionSuffixCount(revision)
+        let lengthBytes = (count.bitWidth - count.leadingZeroBitCount + 6) / 7
+        return 1 + lengthBytes + count
     }
 
     /// Copies a stored value's object from where it lies to its place in a protobuf list.

@@ -11,7 +11,7 @@ struct ListPieces: ResponsePieces {
     private let frame: ListWriter.Frame
     private var reader: ObjectReader
     /// Whether what is not read yet goes into the answer from where it lies in the store.
-    private let areShown: Bool
+    private var areShown: Bool
     /// What was read and is still to be written.
     private var values: [StoredValue]
     private var stage = Stage.head
@@ -39,7 +39,8 @@ struct ListPieces: ResponsePieces {
             guard encoder.writer.startsWithLength else { continue }
             for value in values { itemBytes += try encoder.item(value).count }
         }
-        self.areShown = areShown
+        let isTranscoded = encoder.encoder.wantsStoredVersion && encoder.encoder.definition.custom == nil
+        self.areShown = encoder.writer.startsWithLength ? areShown : isTranscoded
         let metadata = MetaV1.ListMeta {
             $0.resourceVersion = String(reader.revision)
             $0.continue = ahead.token?.text ?? ""
@@ -64,10 +65,30 @@ struct ListPieces: ResponsePieces {
         return areEnveloped ? bytes : nil
     }
 
-    private mutating func shownPiece() async throws -> ByteBuffer {
+    /// The next items, from where they lie in the store; nil, with nothing read, where they must be read as values.
+    private mutating func shownPiece() async throws -> ByteBuffer? {
         var buffer = ByteBuffer()
-        buffer.reserveCapacity(ListPage.bytesMax + ListPage.bytesMax / 8)
-        _ = try await self.reader.show { ListItem.write($0, revision: $1, to: &buffer) }
+        buffer.reserveCapacity(2 * ListPage.bytesMax)
+        guard !self.encoder.writer.startsWithLength else {
+            return try await self.reader.show { ListItem.write($0, revision: $1, to: &buffer) } ? buffer : nil
+        }
+        var (reader, areReadable) = (self.reader, true)
+        var json = ProtobufJSONEncoder(self.encoder.encoder.definition.schema)
+        let isShown = try await reader.show { [separator = self.frame.separator] value, revision in
+            guard areReadable, let raw = StoredEnvelope.places(in: value)?.raw else {
+                areReadable = false
+                return
+            }
+            // The first items were read as values.
+            buffer.writeBytes(separator)
+            let suffix = StoredEnvelope.resourceVersionSuffix(revision)
+            let count = json.withText(of: value.extracting(raw), appending: suffix, withTypeMeta: false) {
+                buffer.writeBytes($0)
+            }
+            areReadable = count != nil
+        }
+        guard isShown, areReadable else { return nil }
+        self.reader = reader
         return buffer
     }
 
@@ -78,7 +99,8 @@ struct ListPieces: ResponsePieces {
             return ByteBuffer(bytes: self.frame.head)
         case .items:
             if self.values.isEmpty, !self.reader.isAtEnd {
-                if self.areShown { return try await self.shownPiece() }
+                if self.areShown, let piece = try await self.shownPiece() { return piece }
+                self.areShown = false
                 self.values = try await self.reader.next()
             }
             guard !self.values.isEmpty else {

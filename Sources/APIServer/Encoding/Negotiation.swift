@@ -10,6 +10,9 @@ enum Negotiation {
         static let partialMetadata = Forms(rawValue: 2)
     }
 
+    /// The media types of watches.
+    static let watchTypes = [Representation.Encoding.json, .protobuf].map { "\($0.rawValue);stream=watch" }
+
     /// The first of what the client accepts that can be given; nil when there is none.
     /// - Parameter hasMessage: whether the object itself can be given as protobuf.
     static func choose(_ request: APIRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
@@ -77,8 +80,7 @@ enum Negotiation {
             return .notAcceptable(accepted: RequestBody.accepted)
         }
         let isCollection = request.info.verb == "list" || request.info.verb == "watch"
-        let encodings: [Representation.Encoding] = isCollection ? [.json, .protobuf] : []
-        return .notAcceptable(available: RequestBody.accepted + encodings.map { "\($0.rawValue);stream=watch" })
+        return .notAcceptable(available: RequestBody.accepted + (isCollection ? Self.watchTypes : []))
     }
 
     private static func form(_ range: MediaRange, forms: Forms, _ query: QueryParameters) -> Representation.Form? {

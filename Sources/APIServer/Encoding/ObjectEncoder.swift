@@ -14,9 +14,11 @@ struct ObjectEncoder: Sendable {
     let clock: any WallClock
 
     /// Stored bytes can go out as they are.
-    var passesThrough: Bool {
-        self.representation.encoding == .protobuf && self.representation.form == .object
-            && self.codec.definition.schema == self.definition.schema
+    var passesThrough: Bool { self.representation.encoding == .protobuf && self.wantsStoredVersion }
+
+    /// The object itself is wanted, in the version that is stored.
+    var wantsStoredVersion: Bool {
+        self.representation.form == .object && self.codec.definition.schema == self.definition.schema
     }
 
     /// A stored object, enveloped where the encoding is protobuf.
@@ -38,18 +40,20 @@ struct ObjectEncoder: Sendable {
 
     /// A stored object's JSON straight from its bytes; nil where another form is wanted, or a decoder has to see it.
     func text(of stored: StoredValue, revision: Int64? = nil, withTypeMeta: Bool) -> [UInt8]? {
-        guard self.representation.encoding != .protobuf, self.representation.form == .object,
-            self.codec.definition.schema == self.definition.schema
-        else { return nil }
+        guard self.representation.encoding != .protobuf, self.wantsStoredVersion else { return nil }
         let version = revision ?? stored.modRevision
-        guard let envelope = StoredEnvelope(stored.value) else {
+        guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else {
             let apiVersion = self.definition.apiVersion
             return self.definition.custom?
                 .text(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version)
         }
         let suffix = StoredEnvelope.resourceVersionSuffix(version)
-        let bytes = stored.value[envelope.raw] + suffix
-        return ProtobufJSONEncoder.encode(self.definition.schema, bytes, withTypeMeta: withTypeMeta)
+        return ProtobufJSONEncoder.encode(
+            self.definition.schema,
+            stored.value[raw],
+            appending: suffix,
+            withTypeMeta: withTypeMeta
+        )
     }
 
     /// An object in the stored version.

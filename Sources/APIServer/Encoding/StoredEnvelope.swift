@@ -79,8 +79,20 @@ struct StoredEnvelope: Hashable {
     /// Fields that, appended to an object's bytes, set its `metadata.resourceVersion` and leave all else as it is.
     static func resourceVersionSuffix(_ revision: Int64) -> [UInt8] {
         // A revision has 19 digits at most: both lengths are one byte.
-        let digits = String(revision).utf8
-        return [1 << 3 | 2, UInt8(digits.count + 2), 6 << 3 | 2, UInt8(digits.count)] + digits
+        var suffix = [UInt8](repeating: 0, count: Self.resourceVersionSuffixCount(revision))
+        (suffix[0], suffix[1]) = (1 << 3 | 2, UInt8(suffix.count - 2))
+        (suffix[2], suffix[3]) = (6 << 3 | 2, UInt8(suffix.count - 4))
+        var rest = revision.magnitude
+        for index in (4..<suffix.count).reversed() {
+            suffix[index] = UInt8(ascii: "0") + UInt8(rest % 10)
+            rest /= 10
+        }
+        return suffix
+    }
+
+    /// The length of `resourceVersionSuffix`.
+    static func resourceVersionSuffixCount(_ revision: Int64) -> Int {
+        revision < 10 ? 5 : 1 + Self.resourceVersionSuffixCount(revision / 10)
     }
 }
 

@@ -20,7 +20,7 @@ struct CustomOpenAPI {
         guard let custom = definition.custom else { return [] }
         let kind = Self.name(of: definition, kind: definition.kind)
         let listKind = Self.name(of: definition, kind: definition.listKind)
-        let list: JSONObject = [
+        var list: JSONObject = [
             "description": .string("\(definition.listKind) is a list of \(definition.kind)"),
             "type": "object", "required": ["items"],
             "properties": [
@@ -37,6 +37,7 @@ struct CustomOpenAPI {
             ],
             "x-kubernetes-group-version-kind": Self.kind(definition, definition.listKind),
         ]
+        list["x-kubernetes-selectable-fields"] = Self.selectableFields(custom)
         return [(kind, self.object(custom, definition)), (listKind, .object(list))]
     }
 
@@ -48,11 +49,12 @@ struct CustomOpenAPI {
             self.addTypeMembers(to: &object)
         }
         object["x-kubernetes-group-version-kind"] = Self.kind(definition, definition.kind)
-        if !custom.selectableFields.isEmpty {
-            let fields = custom.selectableFields.keys.sorted().map { name -> JSONValue in ["fieldPath": .string(name)] }
-            object["x-kubernetes-selectable-fields"] = .array(fields)
-        }
+        object["x-kubernetes-selectable-fields"] = Self.selectableFields(custom)
         return JSONValue.object(object).sorted
+    }
+
+    private static func selectableFields(_ custom: CustomKind) -> JSONValue {
+        .array(custom.selectableFields.keys.sorted().map { ["fieldPath": .string($0)] })
     }
 
     /// What an object has without its schema saying so.
@@ -88,7 +90,8 @@ struct CustomOpenAPI {
                 let properties = (member.value.object ?? [:]).map { ($0.key, self.translated($0.value)) }
                 result["properties"] = .object(JSONObject(properties))
             case "items", "additionalProperties": result[member.key] = self.translated(member.value)
-            case "default", "example": continue
+            case "default": continue
+            case "example": result[member.key] = nil
             default: if member.value == false { result[member.key] = nil }
             }
         }

@@ -11,7 +11,7 @@ enum CustomBody {
     ) throws -> RequestBody.Decoded {
         let (value, duplicates) = try JSONBody.parseObject(bytes, isYAML: isYAML, definition.kind)
         guard value["kind"] != nil else {
-            throw Self.unreadable(value, definition, "Object 'Kind' is missing in '\(value.text)'")
+            throw RequestBody.unrecognized(bytes, definition.kind, "Object 'Kind' is missing in '\(value.text)'")
         }
         return try Self.decode(value, duplicates, of: definition, query)
     }
@@ -20,8 +20,10 @@ enum CustomBody {
         _ value: JSONValue,
         _ duplicates: JSONBody.Duplicates,
         of definition: ResourceDefinition,
-        _ query: QueryParameters
+        _ query: QueryParameters,
+        refusal: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
+        let refusal = refusal ?? { Self.unreadable(value, definition, $0) }
         guard let custom = definition.custom else { throw StatusError.unknownPath }
         try RequestBody.check(apiVersion: value["apiVersion"]?.string ?? "", against: definition.apiVersion)
         var unknown: [String] = []
@@ -29,11 +31,9 @@ enum CustomBody {
         do {
             object = try custom.read(value, unknownFields: &unknown)
         } catch {
-            throw Self.unreadable(value, definition, error.message)
+            throw refusal(error.message)
         }
-        return try JSONBody.judge(object, unknown: unknown, duplicates, query) { cause in
-            Self.unreadable(value, definition, cause)
-        }
+        return try JSONBody.judge(object, unknown: unknown, duplicates, query, refusal: refusal)
     }
 
     private static func unreadable(_ value: JSONValue, _ definition: ResourceDefinition, _ cause: String) -> StatusError

@@ -23,7 +23,9 @@ enum DeletionPlan {
         _ strategy: ResourceStrategy,
         now: Instant
     ) -> ObjectStore.Change {
-        if let namespace = object.as(CoreV1.Namespace.self) { return Self.namespace(namespace, request, now) }
+        if let namespace = object.as(CoreV1.Namespace.self) {
+            return Self.change(namespace, finalizers: Self.finalizers(namespace.metadata, request, strategy), now: now)
+        }
         var object = object
         if var definition = object.as(APIExtensionsV1.CustomResourceDefinition.self) {
             DefinitionStatus.markForDeletion(&definition, now: now)
@@ -99,16 +101,14 @@ enum DeletionPlan {
     }
 
     /// A namespace goes when its content is gone, which the namespace controller tells by its finalizer.
-    private static func namespace(
-        _ namespace: CoreV1.Namespace,
-        _ request: DeletionRequest,
-        _ now: Instant
-    ) -> ObjectStore.Change {
+    private static func change(_ namespace: CoreV1.Namespace, finalizers: [String], now: Instant) -> ObjectStore.Change
+    {
         var namespace = namespace
         if namespace.metadata.deletionTimestamp != nil {
             let isHeld = !namespace.spec.finalizers.isEmpty || !namespace.metadata.finalizers.isEmpty
             return isHeld ? .none : .delete
         }
+        namespace.metadata.finalizers = finalizers
         if namespace.spec.finalizers.isEmpty, namespace.metadata.finalizers.isEmpty { return .delete }
         namespace.metadata.deletionTimestamp = MetaV1.Time(now)
         namespace.status.phase = "Terminating"

@@ -55,13 +55,12 @@ struct DeletionRequest: Sendable {
     }
 
     private static func read(_ query: QueryParameters, into options: inout MetaV1.DeleteOptions) throws {
-        if let text = query["gracePeriodSeconds"] {
-            guard let seconds = Int64(text) else {
-                throw StatusError.badRequest(
-                    "gracePeriodSeconds: strconv.ParseInt: parsing \"\(text)\": invalid syntax"
-                )
+        options.gracePeriodSeconds = try query.integer("gracePeriodSeconds")
+        if query["uid"] != nil || query["resourceVersion"] != nil {
+            options.preconditions = MetaV1.Preconditions {
+                $0.uid = query["uid"]
+                $0.resourceVersion = query["resourceVersion"]
             }
-            options.gracePeriodSeconds = seconds
         }
         options.propagationPolicy = query["propagationPolicy"]
         options.orphanDependents = query.optionalFlag("orphanDependents") ?? options.orphanDependents

@@ -62,6 +62,7 @@ struct FieldTracking {
             guard let old = self.convert(old, to: version), let new = self.convert(new, to: version) else { return nil }
             return FieldComparison(from: old, to: new, custom: self.call.definition.custom).excluding(self.ignored)
         }
+        if self.subresource == "scale" { ScaleFields.dropTimes(in: &managers) }
         object.objectMeta.managedFields = managers.entries
     }
 

@@ -21,25 +21,26 @@ enum JSONBody {
         return try Self.decode(value, duplicates, as: schema, query)
     }
 
+    /// - Parameter refusal: makes the error of a cause, where that is not the usual one for bodies.
     static func decode(
         _ value: JSONValue,
         _ duplicates: Duplicates = Duplicates(),
         as schema: MessageSchema,
-        _ query: QueryParameters
+        _ query: QueryParameters,
+        refusal: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
-        let kind = value["kind"]?.string ?? schema.shortName
+        let kind = value["kind"]?.string.flatMap { $0.isEmpty ? nil : $0 } ?? schema.shortName
         let apiVersion = value["apiVersion"]?.string ?? schema.apiVersion
-        try RequestBody.check(kind, apiVersion, against: schema)
+        let refusal = refusal ?? { RequestBody.unreadable(kind, apiVersion, schema.shortName, $0) }
+        try RequestBody.check(kind, apiVersion, against: schema, refusal: refusal)
         var decoder = MessageJSONDecoder()
         let object: Message
         do {
             object = try decoder.decode(value, as: schema)
         } catch {
-            throw RequestBody.unreadable(kind, apiVersion, schema.shortName, error.message)
+            throw refusal(error.message)
         }
-        return try Self.judge(object, unknown: decoder.unknownFields, duplicates, query) { cause in
-            RequestBody.unreadable(kind, apiVersion, schema.shortName, cause)
-        }
+        return try Self.judge(object, unknown: decoder.unknownFields, duplicates, query, refusal: refusal)
     }
 
     /// Treats unknown and duplicate fields as the request wants it.
@@ -98,7 +99,7 @@ enum JSONBody {
                 let (value, duplicates) = try YAMLReader.valueWithDuplicates(bytes)
                 return (value, Duplicates(yaml: duplicates))
             } catch {
-                throw RequestBody.unrecognized(bytes, kind, "yaml: \(error.message)")
+                throw RequestBody.unrecognized(bytes, kind, error.message)
             }
         }
         var parser = JSONParser(bytes)

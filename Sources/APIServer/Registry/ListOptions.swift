@@ -16,11 +16,8 @@ struct ListOptions {
 
     init(_ query: QueryParameters) throws {
         try Self.check(query)
-        self.limit = 0
-        if let text = query["limit"] {
-            guard let limit = Int(text) else { throw Self.malformed("limit", text) }
-            self.limit = max(0, limit)
-        }
+        _ = try query.integer("timeoutSeconds")
+        self.limit = Int(max(0, try query.integer("limit") ?? 0))
         self.token = try query["continue"].map { try ContinueToken($0) }
         if let text = query["resourceVersion"] { self.resourceVersion = try Self.revision(text) }
         self.match = query["resourceVersionMatch"].flatMap(Match.init(rawValue:))
@@ -53,7 +50,4 @@ struct ListOptions {
         return revision
     }
 
-    private static func malformed(_ name: String, _ text: String) -> StatusError {
-        .badRequest("\(name): strconv.ParseInt: parsing \"\(text)\": invalid syntax")
-    }
 }

@@ -26,16 +26,21 @@ struct ObjectPatch: Sendable {
         }
         let bytes = try await request.body()
         var parser = JSONParser(bytes)
+        let prefix = self.type == Self.strategic ? "" : "error decoding patch: "
         do throws(JSONError) {
             self.document = try parser.parse()
             self.duplicates = JSONBody.Duplicates(json: parser.duplicates)
         } catch {
-            throw StatusError.badRequest("error decoding patch: \(error.message)")
+            throw StatusError.badRequest(prefix + error.message)
+        }
+        guard self.type == Self.json || self.document.object != nil else {
+            let cause = "json: cannot unmarshal \(self.document.kindName) into Go value of type map[string]interface {}"
+            throw StatusError.badRequest(self.document == .null ? "Invalid JSON Patch" : prefix + cause)
         }
     }
 
     /// The object that the patch makes of `current`. What it says of name and namespace must fit.
-    func apply(to current: Message, _ query: QueryParameters) throws -> RequestBody.Decoded {
+    func apply(to current: Message, _ call: ResourceCall) throws -> RequestBody.Decoded {
         let original = current.jsonValue
         let patched: JSONValue
         switch self.type {
@@ -48,25 +53,19 @@ struct ObjectPatch: Sendable {
             for name in ["kind", "apiVersion"] { object[name] = original[name] }
             patched = .object(object)
         }
-        var decoded = try self.decode(patched, as: current.schema, query)
-        let (meta, old) = (decoded.object.objectMeta, current.objectMeta)
-        try Self.checkIdentity(of: meta, against: old)
-        if meta.resourceVersion.isEmpty { decoded.object.objectMeta.resourceVersion = old.resourceVersion }
+        var decoded = try self.decode(patched, as: current.schema, call.query)
+        try call.placeAtPath(&decoded.object)
+        if decoded.object.objectMeta.resourceVersion.isEmpty {
+            decoded.object.objectMeta.resourceVersion = current.objectMeta.resourceVersion
+        }
         return decoded
     }
 
-    /// Refuses a patch that would rename an object or move it.
-    static func checkIdentity(of meta: MetaV1.ObjectMeta, against old: MetaV1.ObjectMeta) throws {
-        guard meta.namespace == old.namespace else {
-            throw StatusError.badRequest(
-                "the namespace of the provided object does not match the namespace sent on the request"
-            )
-        }
-        guard meta.name == old.name else { throw Self.wrongName(meta.name, old.name) }
-    }
-
-    static func wrongName(_ name: String, _ path: String) -> StatusError {
-        .badRequest("the name of the object (\(name)) does not match the name on the URL (\(path))")
+    /// A patch whose result is no object of the kind. Of a strategic one the patch is shown, of others the result.
+    private func invalid(_ patched: JSONValue, cause: String) -> StatusError {
+        let members = (patched.object?.members ?? []).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        let shown = self.type == Self.strategic ? self.document.goText : JSONValue.object(JSONObject(members)).text
+        return .invalid(GroupKind(group: "", kind: ""), "", [.invalid("patch", shown, cause)])
     }
 
     private func decode(
@@ -75,8 +74,10 @@ struct ObjectPatch: Sendable {
         _ query: QueryParameters
     ) throws -> RequestBody.Decoded {
         if let definition, definition.custom != nil {
-            return try CustomBody.decode(patched, self.duplicates, of: definition, query)
+            return try CustomBody.decode(patched, self.duplicates, of: definition, query) {
+                self.invalid(patched, cause: $0)
+            }
         }
-        return try JSONBody.decode(patched, self.duplicates, as: schema, query)
+        return try JSONBody.decode(patched, self.duplicates, as: schema, query) { self.invalid(patched, cause: $0) }
     }
 }

@@ -10,30 +10,43 @@ enum ObjectRules {
     }
 
     /// - Throws: `Invalid` with all that is wrong with a new object.
-    static func validateCreate(_ object: Message, _ definition: ResourceDefinition) throws {
-        var errors = Validation.create(object, definition)
+    static func validateCreate(_ object: Message, _ call: ResourceCall) throws {
+        var errors = Validation.create(object, call.codec.definition)
         // After what concerns the metadata, as the fields stand.
         let place = errors.firstIndex { !$0.field.description.hasPrefix("metadata") } ?? errors.endIndex
         errors.insert(contentsOf: SigningRequestContent.requestErrors(object), at: place)
-        try Self.refuse(object, definition, errors)
+        errors += Validation.versionErrors(object, from: nil, served: call.definition)
+        try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 
     /// - Throws: `Invalid` with all that is wrong with a change.
-    static func validateUpdate(
-        _ object: Message,
-        from old: Message,
-        _ definition: ResourceDefinition,
-        subresource: String
-    ) throws {
+    static func validateUpdate(_ object: Message, from old: Message, _ call: ResourceCall) throws {
         let errors =
-            Validation.update(object, from: old, definition, subresource: subresource)
+            Validation.update(object, from: old, call.codec.definition, subresource: call.subresource)
+            + Validation.versionErrors(object, from: old, served: call.definition)
             + SigningRequestContent.certificateErrors(object)
-        try Self.refuse(object, definition, errors)
+        try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 
-    private static func refuse(_ object: Message, _ definition: ResourceDefinition, _ errors: [FieldError]) throws {
+    private static func refuse(_ object: Message, of definition: ResourceDefinition, for errors: [FieldError]) throws {
         guard !errors.isEmpty else { return }
-        throw StatusError.invalid(definition.groupKind, object.objectMeta.name, errors)
+        let kind = GroupKind(group: definition.group, kind: object.unstructured?.kind ?? definition.kind)
+        throw StatusError.invalid(kind, object.objectMeta.name, errors)
+    }
+
+    /// Keeps one of owner references that are equal, and warns the client.
+    static func deduplicateOwners(of object: inout Message, _ call: ResourceCall) {
+        let owners = object.objectMeta.ownerReferences
+        guard owners.count > 1 else { return }
+        var seen: Set<MetaV1.OwnerReference> = []
+        let repeated = owners.filter { !seen.insert($0).inserted }
+        guard !repeated.isEmpty else { return }
+        object.objectMeta.ownerReferences = owners.filter { seen.remove($0) != nil }
+        call.request.notes.warn(
+            ".metadata.ownerReferences contains duplicate entries; API server dedups owner references in 1.20+, and "
+                + "may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: "
+                + repeated.map(\.uid).joined(separator: ", ")
+        )
     }
 
     /// Takes the fields that this endpoint does not write from the stored object; without one they are cleared.

@@ -83,15 +83,13 @@ struct ObjectStore: Sendable {
         let meta = object.objectMeta
         let key = self.codec.keys.key(namespace: meta.namespace, name: meta.name)
         if isDryRun {
-            guard try await self.store.get(key, revision: 0).value == nil else {
-                throw StatusError.alreadyExists(self.codec.definition.groupResource, meta.name)
-            }
+            if let held = try await self.store.get(key, revision: 0).value { throw self.taken(meta.name, by: held) }
             return object
         }
         let lease = try await self.lease()
         switch try await self.store.put(key, self.codec.encode(object), expectedModRevision: 0, lease: lease) {
         case .stored(let revision): return Self.stamp(object, revision)
-        case .conflict: throw StatusError.alreadyExists(self.codec.definition.groupResource, meta.name)
+        case .conflict(let held, _): throw self.taken(meta.name, by: held)
         }
     }
 
@@ -155,6 +153,14 @@ struct ObjectStore: Sendable {
             }
         }
         throw StatusError.conflict(self.codec.definition.groupResource, name, StatusError.modified)
+    }
+
+    private func taken(_ name: String, by held: StoredValue?) -> StatusError {
+        var error = StatusError.alreadyExists(self.codec.definition.groupResource, name)
+        if let held, (try? self.codec.decode(held))?.objectMeta.deletionTimestamp != nil {
+            error.status.message = "object is being deleted: " + error.status.message
+        }
+        return error
     }
 
     private func notFound(_ name: String) -> StatusError {

@@ -8,12 +8,14 @@ enum ProtobufBody {
             throw RequestBody.unrecognized(
                 bytes,
                 schema.shortName,
-                "provided data does not appear to be a protobuf message"
+                "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]"
             )
         }
         let kind = envelope.kind.isEmpty ? schema.shortName : envelope.kind
         let apiVersion = envelope.apiVersion.isEmpty ? schema.apiVersion : envelope.apiVersion
-        try RequestBody.check(kind, apiVersion, against: schema)
+        try RequestBody.check(kind, apiVersion, against: schema) {
+            RequestBody.unreadable(kind, apiVersion, schema.shortName, $0)
+        }
         do {
             return try bytes[envelope.raw].withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
         } catch let error as WireError {

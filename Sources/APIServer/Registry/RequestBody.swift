@@ -66,19 +66,26 @@ enum RequestBody {
     }
 
     /// Refuses an object of another kind or version than the endpoint's.
-    static func check(_ kind: String, _ apiVersion: String, against schema: MessageSchema) throws {
+    static func check(
+        _ kind: String,
+        _ apiVersion: String,
+        against schema: MessageSchema,
+        refusal: (String) -> StatusError
+    ) throws {
         let apiVersion = apiVersion.isEmpty ? schema.apiVersion : apiVersion
         guard kind != schema.shortName || apiVersion != schema.apiVersion else { return }
+        // Evictions are still taken in their beta version, which has the same fields.
+        if schema == PolicyV1.Eviction.schema, kind == schema.shortName, apiVersion == "policy/v1beta1" { return }
         let given = GroupVersionKind(apiVersion: apiVersion, kind: kind)
         guard ResourceRegistry.schema(of: given) != nil else {
             let cause = "no kind \"\(kind)\" is registered for version \"\(apiVersion)\" in scheme \"\(Self.scheme)\""
-            throw Self.unreadable(kind, apiVersion, schema.shortName, cause)
+            throw refusal(cause)
         }
         guard kind == schema.shortName else {
             let group = GroupVersionKind(apiVersion: schema.apiVersion, kind: kind).group
             let package = group.isEmpty ? "core" : String(group.prefix { $0 != "." })
             let cause = "converting (\(given.version).\(kind)) to (\(package).\(schema.shortName)): unknown conversion"
-            throw Self.unreadable(kind, apiVersion, schema.shortName, cause)
+            throw refusal(cause)
         }
         try Self.check(apiVersion: apiVersion, against: schema.apiVersion)
     }
@@ -88,7 +95,7 @@ enum RequestBody {
 
     /// Refuses an object of another version than the endpoint's.
     static func check(apiVersion: String, against expected: String) throws {
-        guard !apiVersion.isEmpty, apiVersion != expected else { return }
+        guard apiVersion != expected else { return }
         throw StatusError.badRequest(
             "the API version in the data (\(apiVersion)) does not match the expected API version (\(expected))"
         )

@@ -31,4 +31,49 @@ struct ResourceCall: Sendable {
     func served(_ object: Message) -> Message {
         VersionConversion.convert(object, to: self.definition.schema)
     }
+
+    /// Gives an object the namespace of the path. A namespaced one may not name another; a cluster-scoped one loses
+    /// the namespace that charts and generators like to give it.
+    func placeInNamespace(_ object: inout Message) throws(StatusError) {
+        let named = object.objectMeta.namespace
+        let namespace = self.definition.isNamespaced ? self.namespace : ""
+        if self.definition.isNamespaced {
+            guard !namespace.isEmpty else {
+                throw .badRequest("an empty namespace may not be set when a resource name is provided")
+            }
+            guard named.isEmpty || named == namespace else {
+                throw .badRequest(
+                    "the namespace of the provided object does not match the namespace sent on the request"
+                )
+            }
+        }
+        if named != namespace { object.objectMeta.namespace = namespace }
+    }
+
+    /// The same for an object that the path names, which must bear that name.
+    func placeAtPath(_ object: inout Message) throws(StatusError) {
+        try self.placeInNamespace(&object)
+        let name = object.objectMeta.name
+        guard !name.isEmpty else {
+            throw .badRequest(
+                "the name of the object (\(self.name) based on URL) was undeterminable: name must be provided"
+            )
+        }
+        guard name == self.name else {
+            throw .badRequest("the name of the object (\(name)) does not match the name on the URL (\(self.name))")
+        }
+    }
+
+    /// Checks the UID precondition of a write, if it has one.
+    /// - Parameter stored: the UID of the object at the path; "" where there is none.
+    func requireUID(_ uid: String, stored: String) throws(StatusError) {
+        guard !uid.isEmpty, uid != stored else { return }
+        let key = String(decoding: self.codec.keys.key(namespace: self.namespace, name: self.name), as: UTF8.self)
+        throw .conflict(
+            self.groupResource,
+            self.name,
+            "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, AdditionalErrorMsg: "
+                + "Precondition failed: UID in precondition: \(uid), UID in object meta: \(stored)"
+        )
+    }
 }

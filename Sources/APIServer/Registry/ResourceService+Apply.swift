@@ -14,7 +14,7 @@ extension ResourceService {
                 let updated = try await self.rewrite(call) { current in
                     let tracking = FieldTracking(call, now: self.clock.now())
                     var applied = try tracking.apply(patch, to: current)
-                    try ObjectPatch.checkIdentity(of: applied.objectMeta, against: current.objectMeta)
+                    try call.placeAtPath(&applied)
                     ObjectRules.setDefaults(&applied)
                     return applied
                 }
@@ -42,14 +42,10 @@ extension ResourceService {
                 "uid mismatch: the provided object specified uid \(meta.uid), and no existing object was found"
             )
         }
-        try self.placeInNamespace(&object, call)
-        guard !meta.name.isEmpty else {
-            throw StatusError.badRequest(
-                "the name of the object (\(call.name) based on URL) was undeterminable: name must be provided"
-            )
-        }
-        guard meta.name == call.name else { throw ObjectPatch.wrongName(meta.name, call.name) }
+        try call.placeAtPath(&object)
+        let sent = object
         ObjectRules.setDefaults(&object)
+        ObjectPreparation.deferInheritedLabels(of: &object, sent: sent)
         return try await self.store(object, call)
     }
 }

@@ -10,16 +10,20 @@ extension ResourceService {
     func create(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
         guard call.name.isEmpty else { throw StatusError.methodNotAllowed }
         let body = try await RequestBody.decode(call.request, of: call.definition)
-        let created = try await self.create(body.object, call)
-        return encoder.response(try encoder.encode(created), status: 201, warnings: body.warnings)
+        // An unknown field often explains a refusal, too.
+        body.warnings.forEach(call.request.notes.warn)
+        return encoder.response(try encoder.encode(try await self.create(body.object, call)), status: 201)
     }
 
     /// Creates an object from what a client sent, in the version it was sent in.
     func create(_ sent: Message, _ call: ResourceCall) async throws -> Message {
         var object = sent
-        try self.placeInNamespace(&object, call)
+        try call.placeInNamespace(&object)
+        Self.clearSystemFields(&object.objectMeta)
+        ObjectRules.deduplicateOwners(of: &object, call)
         ObjectRules.setDefaults(&object)
         try FieldTracking(call, now: self.clock.now()).create(&object)
+        ObjectPreparation.deferInheritedLabels(of: &object, sent: sent)
         return try await self.store(object, call)
     }
 
@@ -49,11 +53,11 @@ extension ResourceService {
         self.stampCreation(&attributes.object.objectMeta, call)
         let strategy = call.codec.definition.strategy
         ObjectRules.reset(&attributes.object, from: nil, call.codec.definition, subresource: "")
-        attributes.object.objectMeta.generation = strategy.initialGeneration ?? 0
+        if let generation = strategy.initialGeneration { attributes.object.objectMeta.generation = generation }
         ObjectPreparation.create(&attributes.object, self.features)
         do {
             try await self.admission.admit(&attributes)
-            try ObjectRules.validateCreate(attributes.object, call.codec.definition)
+            try ObjectRules.validateCreate(attributes.object, call)
             attributes.warnOfObject()
             try await self.admission.validate(&attributes)
             return try await self.objects(of: call).create(attributes.object, isDryRun: isDryRun)
@@ -66,31 +70,13 @@ extension ResourceService {
     private func stampCreation(_ meta: inout MetaV1.ObjectMeta, _ call: ResourceCall) {
         meta.uid = self.makeUID()
         meta.creationTimestamp = MetaV1.Time(self.clock.now())
+        Self.clearSystemFields(&meta)
+    }
+
+    private static func clearSystemFields(_ meta: inout MetaV1.ObjectMeta) {
         meta.deletionTimestamp = nil
         meta.deletionGracePeriodSeconds = nil
         meta.selfLink = ""
-    }
-
-    /// The namespace of the path is the object's, which may not name another.
-    func placeInNamespace(_ object: inout Message, _ call: ResourceCall) throws {
-        let meta = object.objectMeta
-        if call.definition.isNamespaced {
-            if call.namespace.isEmpty {
-                throw StatusError.badRequest(
-                    "an empty namespace may not be set when a resource name is provided"
-                )
-            }
-            if meta.namespace.isEmpty { object.objectMeta.namespace = call.namespace }
-            guard object.objectMeta.namespace == call.namespace else {
-                throw StatusError.badRequest(
-                    "the namespace of the provided object does not match the namespace sent on the request"
-                )
-            }
-        } else if !meta.namespace.isEmpty {
-            throw StatusError.badRequest(
-                "the namespace of the provided object does not match the namespace sent on the request"
-            )
-        }
     }
 
     /// A name from its beginning, cut so that it stays within the longest that every kind accepts.

@@ -7,12 +7,18 @@ extension ResourceService {
     /// Kinds whose deletion answers with the object rather than with a `Status`.
     private static let kindsReturned: Set<String> = [
         "Pod", "PodTemplate", "PersistentVolume", "PersistentVolumeClaim", "ResourceQuota", "Service",
-        "ServiceAccount", "StorageClass", "VolumeAttachment", "CSINode", "CSIDriver", "CSIStorageCapacity",
+        "ServiceAccount", "StorageClass", "VolumeAttachment", "CSINode", "CSIDriver",
     ]
 
     /// DELETE of one object.
     func delete(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
         let request = try await DeletionRequest(call.request)
+        if call.storedSchema == BatchV1.Job.schema, request.propagation == nil, request.orphansDependents == nil {
+            call.request.notes.warn(
+                "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to "
+                    + "remove them or set propagationPolicy=Orphan to suppress this warning"
+            )
+        }
         let outcome = try await self.delete(call, request)
         if case .deleted(let object) = outcome, !Self.kindsReturned.contains(call.definition.kind) {
             return encoder.response(encoder.bytes(Self.success(object, call).underlying))
@@ -148,7 +154,8 @@ extension ResourceService {
             single.namespace = object.objectMeta.namespace
             single.name = object.objectMeta.name
             do {
-                deleted.append(try await self.delete(single, request).object)
+                try await self.delete(single, request)
+                deleted.append(object)
             } catch let error as StatusError where error.reason == .notFound {
                 continue
             }

@@ -9,7 +9,7 @@ extension ResourceService {
         let patch = try await ObjectPatch(call.request, of: call.definition)
         var warnings: [String] = []
         let updated = try await self.change(call) { current in
-            let decoded = try patch.apply(to: current, call.query)
+            let decoded = try patch.apply(to: current, call)
             warnings = decoded.warnings
             return decoded.object
         }

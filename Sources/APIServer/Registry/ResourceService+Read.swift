@@ -6,6 +6,9 @@ internal import Wire
 extension ResourceService {
     /// GET of one object.
     func get(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+        guard !call.query.flag("export") else {
+            throw StatusError.badRequest("the export parameter, deprecated since v1.14, is no longer supported")
+        }
         let version = call.query["resourceVersion"]
         try await self.requireRevision(version)
         let value = try await self.objects(of: call).value(

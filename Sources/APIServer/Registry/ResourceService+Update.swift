@@ -6,24 +6,20 @@ extension ResourceService {
     /// PUT of an object.
     func update(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
         let body = try await RequestBody.decode(call.request, of: call.definition)
-        let sentName = body.object.objectMeta.name
-        guard sentName.isEmpty || sentName == call.name else {
-            throw StatusError.badRequest(
-                "the name of the object (\(sentName)) does not match the name on the URL (\(call.name))"
-            )
-        }
+        body.warnings.forEach(call.request.notes.warn)
         var sent = body.object
-        sent.objectMeta.name = call.name
-        try self.placeInNamespace(&sent, call)
+        try call.placeAtPath(&sent)
         do {
-            let updated = try await self.change(call) { _ in sent }
-            return encoder.response(try encoder.encode(updated), warnings: body.warnings)
-        } catch let error as StatusError
-            where call.codec.definition.strategy.allowsCreateOnUpdate && sent.objectMeta.resourceVersion.isEmpty
-            && Self.isAbsence(error, call)
-        {
+            let updated = try await self.change(call) { current in
+                try call.requireUID(sent.objectMeta.uid, stored: current.objectMeta.uid)
+                return sent
+            }
+            return encoder.response(try encoder.encode(updated))
+        } catch let error as StatusError where Self.isAbsence(error, call) {
+            try call.requireUID(sent.objectMeta.uid, stored: "")
+            guard call.codec.definition.strategy.allowsCreateOnUpdate else { throw error }
             let created = try await self.create(sent, call)
-            return encoder.response(try encoder.encode(created), status: 201, warnings: body.warnings)
+            return encoder.response(try encoder.encode(created), status: 201)
         }
     }
 
@@ -43,6 +39,7 @@ extension ResourceService {
     ) async throws -> Message {
         try await self.rewrite(call, isAdmitted: subresource != nil) { served in
             var edited = try await edit(served)
+            ObjectRules.deduplicateOwners(of: &edited, call)
             // What defaults add is the writer's too.
             ObjectRules.setDefaults(&edited)
             try FieldTracking(call, subresource: subresource, now: self.clock.now()).update(&edited, from: served)
@@ -70,6 +67,8 @@ extension ResourceService {
                     return try await self.step(from: old, to: object, call, admission, isDryRun: isDryRun, &attempt)
                 }
             if let attempt, !isDryRun { await self.settle(attempt, outcome, call) }
+            // An update that takes the last finalizer off is answered with what it made of the object.
+            if case .deleted = outcome, let attempt { return attempt.object }
             return outcome.object
         } catch {
             if let attempt { await admission.undo(attempt) }
@@ -112,18 +111,16 @@ extension ResourceService {
         Self.keepSystemFields(&attributes.object, old)
         ObjectPreparation.update(&attributes.object, from: old, subresource: call.subresource, self.features)
         Self.keepTimes(&attributes.object, old)
-        if attributes.object == old, old.objectMeta.deletionTimestamp == nil { return .none }
+        // Admission sees a client's update that changes nothing, too; the server's own come every few seconds.
+        if call.user == Self.user, attributes.object == old, old.objectMeta.deletionTimestamp == nil { return .none }
         defer { attempt = attributes }
         try await admission.admit(&attributes)
-        if ObjectRules.bumpsGeneration(attributes.object, from: old, call.codec.definition) {
+        if call.subresource != "status",
+            ObjectRules.bumpsGeneration(attributes.object, from: old, call.codec.definition)
+        {
             attributes.object.objectMeta.generation = old.objectMeta.generation + 1
         }
-        try ObjectRules.validateUpdate(
-            attributes.object,
-            from: old,
-            call.codec.definition,
-            subresource: call.subresource
-        )
+        try ObjectRules.validateUpdate(attributes.object, from: old, call)
         attributes.warnOfObject()
         try await admission.validate(&attributes)
         if Self.isReadyToGo(attributes.object) { return .delete }
@@ -164,19 +161,11 @@ extension ResourceService {
                     .raw("0x0"),
                     "must be specified for an update"
                 )
-                throw StatusError.invalid(call.definition.groupKind, call.name, [error])
+                let resource = GroupKind(group: call.definition.group, kind: call.definition.plural)
+                throw StatusError.invalid(resource, call.name, [error])
             }
         } else if sent.resourceVersion != old.resourceVersion {
             throw StatusError.conflict(call.groupResource, call.name, StatusError.modified)
-        }
-        if !sent.uid.isEmpty, sent.uid != old.uid {
-            let key = String(decoding: call.codec.keys.key(namespace: call.namespace, name: call.name), as: UTF8.self)
-            throw StatusError.conflict(
-                call.groupResource,
-                call.name,
-                "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, AdditionalErrorMsg: "
-                    + "Precondition failed: UID in precondition: \(sent.uid), UID in object meta: \(old.uid)"
-            )
         }
     }
 
@@ -188,9 +177,9 @@ extension ResourceService {
         meta.generation = oldMeta.generation
         meta.selfLink = oldMeta.selfLink
         if meta.uid.isEmpty { meta.uid = oldMeta.uid }
-        if meta.creationTimestamp.isUnset { meta.creationTimestamp = oldMeta.creationTimestamp }
-        meta.deletionTimestamp = oldMeta.deletionTimestamp
-        meta.deletionGracePeriodSeconds = oldMeta.deletionGracePeriodSeconds
+        meta.creationTimestamp = oldMeta.creationTimestamp
+        meta.deletionTimestamp = oldMeta.deletionTimestamp ?? meta.deletionTimestamp
+        meta.deletionGracePeriodSeconds = oldMeta.deletionGracePeriodSeconds ?? meta.deletionGracePeriodSeconds
         object.objectMeta = meta
     }
 

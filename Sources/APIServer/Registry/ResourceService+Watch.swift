@@ -8,6 +8,9 @@ extension ResourceService {
     /// GET of a collection with `watch`.
     func watch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
         let options = try self.watchOptions(call)
+        guard encoder.representation.encoding != .yaml else {
+            throw StatusError.notAcceptable(accepted: Negotiation.watchTypes)
+        }
         // A frame is a line, whoever looks at it.
         var encoder = encoder
         encoder.representation.isPretty = false
@@ -48,7 +51,8 @@ extension ResourceService {
 
     private func watchOptions(_ call: ResourceCall) throws -> WatchOptions {
         let query = call.query
-        var seconds = Int64(query["timeoutSeconds"] ?? "0") ?? 0
+        _ = try query.integer("limit")
+        var seconds = try query.integer("timeoutSeconds") ?? 0
         // Watches without an end of their own are ended at different times, so that not all come back at once.
         if seconds <= 0 { seconds = self.randomWatchSeconds() }
         try ListOptions.checkWatch(query)

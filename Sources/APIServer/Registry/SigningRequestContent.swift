@@ -13,7 +13,7 @@ enum SigningRequestContent {
             let fault = Self.requestFault(String(decoding: object.spec.request, as: UTF8.self))
         else { return [] }
         let shown = object.spec.request.map { "0x" + String($0, radix: 16) }.joined(separator: ", ")
-        return [.invalid("spec.request", .raw("[]byte{\(shown)}"), fault)]
+        return [.invalid("spec.request", .raw(shown.isEmpty ? "[]byte(nil)" : "[]byte{\(shown)}"), fault)]
     }
 
     /// What is wrong with the certificate that a signer put into an object.
@@ -38,7 +38,7 @@ enum SigningRequestContent {
 
     private static func certificateFault(_ text: String) -> String? {
         let types = Self.blockTypes(text)
-        guard !types.isEmpty else { return "must contain one or more CERTIFICATE PEM blocks" }
+        guard !types.isEmpty else { return "must contain at least one CERTIFICATE PEM block" }
         if let other = types.first(where: { $0 != Self.certificateType }) {
             return "only CERTIFICATE PEM blocks are allowed, found \(GoQuote.quote(other))"
         }

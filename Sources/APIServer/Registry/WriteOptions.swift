@@ -85,5 +85,5 @@ enum WriteOptions {
 
 extension QueryParameters {
     /// What `dryRun` asks for, however often it is given.
-    var dryRun: [String] { self.all("dryRun").filter { !$0.isEmpty } }
+    var dryRun: [String] { self.all("dryRun") }
 }

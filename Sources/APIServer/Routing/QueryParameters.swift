@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 
 /// The query of a request: names with their values, decoded, in the order they were sent.
 struct QueryParameters: Hashable, Sendable {
@@ -31,5 +32,13 @@ struct QueryParameters: Hashable, Sendable {
     func optionalFlag(_ name: String) -> Bool? {
         guard let value = self.values[name]?.first else { return nil }
         return value != "0" && value.lowercased() != "false"
+    }
+
+    /// A number; nil where it is not given.
+    func integer(_ name: String) throws(StatusError) -> Int64? {
+        guard let text = self[name] else { return nil }
+        if let number = Int64(text) { return number }
+        let fault = Int128(text) == nil ? "invalid syntax" : "value out of range"
+        throw .badRequest("strconv.ParseInt: parsing \(GoSyntax.quoted(text)): \(fault)")
     }
 }

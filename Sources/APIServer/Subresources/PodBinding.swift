@@ -7,7 +7,11 @@ struct PodBinding: Sendable {
     let service: ResourceService
 
     func bind(_ binding: CoreV1.Binding, _ call: ResourceCall) async throws {
-        let name = binding.metadata.name.isEmpty ? call.name : binding.metadata.name
+        let name = binding.metadata.name
+        // The request was authorized for the pod of its path.
+        guard call.name.isEmpty || name == call.name else {
+            throw StatusError.badRequest("name in URL does not match name in Binding object")
+        }
         guard !binding.target.name.isEmpty else {
             throw StatusError.invalid(
                 GroupKind(group: "", kind: "Binding"),
@@ -27,7 +31,8 @@ struct PodBinding: Sendable {
         let isDryRun = call.isDryRun()
         _ = try await self.service.objects(of: podCall)
             .update(namespace: call.namespace, name: name, isDryRun: isDryRun) { object in
-                .write(try self.assign(CoreV1.Pod(underlying: object), binding, name).underlying)
+                try podCall.requireUID(binding.metadata.uid, stored: object.objectMeta.uid)
+                return .write(try self.assign(CoreV1.Pod(underlying: object), binding, name).underlying)
             }
     }
 
@@ -42,12 +47,6 @@ struct PodBinding: Sendable {
             throw refuse("pod \(name) is already assigned to node \"\(pod.spec.nodeName)\"")
         }
         if !pod.spec.schedulingGates.isEmpty { throw refuse("pod \(name) has non-empty .spec.schedulingGates") }
-        if !binding.metadata.uid.isEmpty, binding.metadata.uid != pod.metadata.uid {
-            throw refuse(
-                "Precondition failed: UID in precondition: \(binding.metadata.uid), "
-                    + "UID in object meta: \(pod.metadata.uid)"
-            )
-        }
         var pod = pod
         pod.spec.nodeName = binding.target.name
         for (key, value) in binding.metadata.annotations { pod.metadata.annotations[key] = value }

@@ -59,7 +59,7 @@ struct PodLogEndpoint: Sendable {
         }
         if let seconds = try number("sinceSeconds") {
             if query["sinceTime"] != nil {
-                errors.append(.forbidden("", "at most one of `sinceTime` or `sinceSeconds` may be specified"))
+                errors.append(.forbidden("[]", "at most one of `sinceTime` or `sinceSeconds` may be specified"))
             } else if seconds < 1 {
                 errors.append(.invalid("sinceSeconds", .integer(seconds), "must be greater than 0"))
             }

@@ -49,6 +49,7 @@ struct ReviewEndpoint: Sendable {
             return review.underlying
         case AuthorizationV1.SelfSubjectRulesReview.schema:
             var review = AuthorizationV1.SelfSubjectRulesReview(underlying: message)
+            guard !review.spec.namespace.isEmpty else { throw StatusError.badRequest("no namespace on request") }
             review.status = try await self.authorizer.rules(of: request.user, namespace: review.spec.namespace)
             return review.underlying
         default: return nil
@@ -77,7 +78,7 @@ struct ReviewEndpoint: Sendable {
             review.status.user = Self.info(found.user)
             review.status.audiences = found.audiences
         } catch let error as StatusError where error.reason == .unauthorized {
-            review.status.error = "[invalid bearer token]"
+            review.status.error = "invalid bearer token"
         }
         return review
     }

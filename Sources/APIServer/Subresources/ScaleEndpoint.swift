@@ -11,11 +11,19 @@ struct ScaleEndpoint: Sendable {
         switch verb {
         case .get:
             let object = try await self.service.objects(of: call).get(namespace: call.namespace, name: call.name)
-            return encoder.response(encoder.bytes(try Self.scale(of: object, call).underlying))
+            let scale = try Self.scale(of: object, call).underlying
+            guard case .table(let include) = representation.form else { return encoder.response(encoder.bytes(scale)) }
+            let metadata = MetaV1.ListMeta { $0.resourceVersion = scale.objectMeta.resourceVersion }
+            let table = Table(of: scale.schema, include: include, now: self.service.clock.now())
+            return encoder.response(MessageBytes.finish(table.json([scale], metadata: metadata), representation))
         case .update:
             let body = try await RequestBody.decode(call.request, as: AutoscalingV1.Scale.schema)
-            let sent = AutoscalingV1.Scale(underlying: body.object)
-            let updated = try await self.set(call) { _ in sent }
+            var sent = AutoscalingV1.Scale(underlying: body.object)
+            try call.placeAtPath(&sent.underlying)
+            let updated = try await self.set(call) { current in
+                try call.requireUID(sent.metadata.uid, stored: current.metadata.uid)
+                return sent
+            }
             return encoder.response(encoder.bytes(updated.underlying), warnings: body.warnings)
         case .patch where ApplyPatch.isMeant(by: call.request):
             let patch = try await ApplyPatch(call.request)
@@ -25,7 +33,7 @@ struct ScaleEndpoint: Sendable {
             let patch = try await ObjectPatch(call.request)
             var warnings: [String] = []
             let updated = try await self.set(call) { current in
-                let decoded = try patch.apply(to: current.underlying, call.query)
+                let decoded = try patch.apply(to: current.underlying, call)
                 warnings = decoded.warnings
                 return AutoscalingV1.Scale(underlying: decoded.object)
             }
@@ -47,16 +55,12 @@ struct ScaleEndpoint: Sendable {
         return try Self.scale(of: updated, call)
     }
 
-    /// What no edit of a scale may change comes from what it was.
     private func admitted(
         _ scale: AutoscalingV1.Scale,
         from old: AutoscalingV1.Scale,
         _ call: ResourceCall
     ) async throws -> AutoscalingV1.Scale {
-        var scale = scale
-        scale.metadata.name = old.metadata.name
-        scale.metadata.namespace = old.metadata.namespace
-        return try await self.service.admitted(scale, from: old, call, isDryRun: call.isDryRun())
+        try await self.service.admitted(scale, from: old, call, isDryRun: call.isDryRun())
     }
 
     /// Server-side apply, which sees of the workload's managed fields those of the number of replicas.
@@ -72,8 +76,8 @@ struct ScaleEndpoint: Sendable {
             var managers = try tracking.managers(of: object)
             var scale = try Self.scale(of: object, call).underlying
             scale.objectMeta.managedFields = shared.managers(of: managers).entries
-            let applied = try tracking.apply(patch, to: scale)
-            try ObjectPatch.checkIdentity(of: applied.objectMeta, against: scale.objectMeta)
+            var applied = try tracking.apply(patch, to: scale)
+            try call.placeAtPath(&applied)
             shared.note(try tracking.managers(of: applied), in: &managers)
             let old = AutoscalingV1.Scale(underlying: scale)
             let admitted = try await self.admitted(AutoscalingV1.Scale(underlying: applied), from: old, call)
@@ -101,12 +105,6 @@ struct ScaleEndpoint: Sendable {
     }
 
     private static func check(_ scale: AutoscalingV1.Scale, _ call: ResourceCall) throws {
-        let meta = scale.metadata
-        guard meta.name.isEmpty || meta.name == call.name else {
-            throw StatusError.badRequest(
-                "the name of the object (\(meta.name)) does not match the name on the URL (\(call.name))"
-            )
-        }
         guard scale.spec.replicas >= 0 else {
             throw StatusError.invalid(
                 GroupKind(group: "autoscaling", kind: "Scale"),

@@ -43,7 +43,10 @@ struct SubresourceRouter: Sendable {
     }
 
     func respond(_ call: ResourceCall) async throws -> APIResponse {
-        guard let subresource = call.definition.subresource(call.subresource) else { throw StatusError.unknownPath }
+        if let warning = call.definition.custom?.warning { call.request.notes.warn(warning) }
+        guard let subresource = call.definition.subresource(call.subresource) else {
+            throw call.definition.custom == nil ? StatusError.unknownPath : .notFound(call.groupResource, call.name)
+        }
         if call.subresource == "proxy" { return try await self.proxies.respond(call) }
         guard let verb = Verb(rawValue: call.request.info.verb), subresource.verbs.contains(verb) else {
             throw StatusError.methodNotAllowed

@@ -60,7 +60,7 @@ struct PersistentVolumeClaimDescription {
 extension Describing {
     /// The class that a claim names, in its field or as it was done before there was one.
     static func storageClass(of claim: CoreV1.PersistentVolumeClaim) -> String {
-        claim.metadata.annotations["volume.beta.kubernetes.io/storage-class"] ?? claim.spec.storageClassName ?? ""
+        claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""
     }
 
     /// The phase, or for how long the object has been on its way out.

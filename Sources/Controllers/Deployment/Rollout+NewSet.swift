@@ -80,7 +80,8 @@ extension Rollout {
         else { return nil }
         var updated = self.deployment
         updated.metadata.annotations[DeploymentLabels.revision] = revision
-        return .update(updated)
+        // Through the status, where an annotation does not raise the generation.
+        return .updateStatus(updated)
     }
 
     /// The writes that delete replica sets of templates too old to be kept.

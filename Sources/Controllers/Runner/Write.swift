@@ -85,7 +85,8 @@ package struct Write: Hashable, Sendable {
     /// Whether a refusal means that there is nothing left to do. What a namespace that is going refuses would go with
     /// it.
     func tolerates(_ error: StatusError) -> Bool {
-        self.tolerated.contains(error.reason) || error.isNamespaceTerminating
+        self.tolerated.contains(error.reason) || (self.tolerated.contains(.notFound) && error.isOfFormerObject)
+            || error.isNamespaceTerminating
     }
 
     /// The same write, content with these refusals.

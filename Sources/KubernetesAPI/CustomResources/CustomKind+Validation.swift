@@ -1,11 +1,18 @@
 internal import Wire
 
 extension CustomKind {
-    /// What is wrong with an object, beyond its metadata.
-    /// - Parameter old: the object before the change; nil where it is new.
-    func errors(_ object: Message, _ resource: ResourceDefinition, from old: Message? = nil) -> [FieldError] {
-        guard let view = object.unstructured else { return [] }
-        var errors: [FieldError] = []
+    /// All that is wrong with an object.
+    /// - Parameters:
+    ///   - old: the object before the change; nil where it is new.
+    ///   - metadataErrors: they come first.
+    func errors(
+        _ object: Message,
+        _ resource: ResourceDefinition,
+        from old: Message? = nil,
+        after metadataErrors: [FieldError]
+    ) -> [FieldError] {
+        var errors = metadataErrors
+        guard let view = object.unstructured else { return errors }
         if view.kind != resource.kind {
             errors.append(.invalid("kind", view.kind, "must be \(resource.kind)"))
         }
@@ -14,6 +21,11 @@ extension CustomKind {
         }
         let json = view.json
         errors += SchemaValidator.errors(json, self.schema, from: old?.jsonValue)
+        for path in self.scale.map({ [$0.specReplicas, $0.statusReplicas] }) ?? [] {
+            guard let count = view.value(at: path)?.integer, !(0...Int64(Int32.max)).contains(count) else { continue }
+            let detail = count < 0 ? "should be a non-negative integer" : "should be less than or equal to \(Int32.max)"
+            errors.append(.invalid(FieldPath("." + path.joined(separator: ".")), .integer(count), detail))
+        }
         errors += EmbeddedObjects.errors(json, self.schema, SchemaPlace())
         errors += ListElements.duplicates(json, self.schema, SchemaPlace())
         guard self.schema.hasRules else { return errors }
@@ -33,8 +45,8 @@ extension FieldError {
     /// The value is not of its type, not there, or too large to be looked into.
     fileprivate var isStructural: Bool {
         switch self.code {
-        case .required, .tooLong, .tooMany, .typeInvalid: true
-        case .notFound, .duplicate, .invalid, .notSupported, .forbidden, .internal: false
+        case .required, .tooLong, .tooMany, .typeInvalid, .notSupported: true
+        case .notFound, .duplicate, .invalid, .forbidden, .internal: false
         }
     }
 }

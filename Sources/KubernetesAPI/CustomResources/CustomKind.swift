@@ -55,8 +55,8 @@ package final class CustomKind: Sendable {
             fields[String(field.jsonPath.drop { $0 == "." })] = JSONPath(field.jsonPath)?.names
         }
         self.selectableFields = fields
-        let name = "\(definition.spec.group)/\(version.name) \(definition.spec.names.kind)"
-        self.warning = version.deprecated ? version.deprecationWarning ?? "\(name) is deprecated" : nil
+        self.warning =
+            version.deprecated ? version.deprecationWarning ?? definition.spec.deprecation(of: version.name) : nil
         let conversion = definition.spec.conversion
         self.converter = conversion?.strategy == "Webhook" ? conversion?.webhook : nil
         let columns = version.additionalPrinterColumns.map(CustomColumn.init)
@@ -119,4 +119,16 @@ extension CustomKind {
 extension CustomKind: Hashable {
     package static func == (left: CustomKind, right: CustomKind) -> Bool { left === right }
     package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
+}
+
+extension APIExtensionsV1.CustomResourceDefinitionSpec {
+    /// The default warning of a deprecated version, which names the best version to go to.
+    fileprivate func deprecation(of version: String) -> String {
+        let warning = "\(self.group)/\(version) \(self.names.kind) is deprecated"
+        let candidates = self.versions.filter { $0.served && !$0.deprecated }.map(\.name) + [version]
+        guard let best = candidates.min(by: { VersionName($0) < VersionName($1) }), best != version else {
+            return warning
+        }
+        return "\(warning); use \(self.group)/\(best) \(self.names.kind)"
+    }
 }

@@ -21,12 +21,14 @@ package enum DefinitionStatus {
         } else {
             result.set("NamesAccepted", "True", "NoConflicts", "no conflicts found", now: now)
         }
-        guard !definition.isTrue("Established") else { return result.status }
-        if conflict == nil {
+        if conflict == nil || definition.isTrue("Established") {
             let message = "the initial names have been accepted"
             result.set("Established", "True", "InitialNamesAccepted", message, now: now)
         } else {
             result.set("Established", "False", "NotAccepted", "not all names are accepted", now: now)
+        }
+        if let (status, reason, message) = APIApproval(definition)?.condition {
+            result.set("KubernetesAPIApprovalPolicyConformant", status, reason, message, now: now)
         }
         return result.status
     }

@@ -74,7 +74,8 @@ struct EmbeddedObjects {
         do throws(JSONError) {
             var decoder = MessageJSONDecoder()
             let metadata = MetaV1.ObjectMeta(underlying: try decoder.decode(value, as: MetaV1.ObjectMeta.schema))
-            return errors + Check.labels(metadata.labels, path.child("labels"))
+            return errors + Check.name(unlessEmpty: metadata.name, path.child("name"), NameRules.pathSegment)
+                + Check.labels(metadata.labels, path.child("labels"))
                 + ObjectMetaRules.annotationErrors(metadata.annotations, path.child("annotations"))
         } catch {
             return errors + [.invalid(path, BadValue(value), error.message)]

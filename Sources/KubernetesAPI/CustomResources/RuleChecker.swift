@@ -98,12 +98,9 @@ struct RuleChecker {
         }
     }
 
-    /// Objects and lists are shown by their type's name alone.
+    /// Values are shown by their type's name alone.
     private static func shown(_ value: JSONValue) -> BadValue {
-        switch value {
-        case .object, .array: .string(SchemaTypes.name(of: value))
-        case .null, .bool, .integer, .double, .string: BadValue(value)
-        }
+        .string(SchemaTypes.name(of: value))
     }
 }
 

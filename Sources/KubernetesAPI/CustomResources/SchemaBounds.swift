@@ -74,7 +74,7 @@ struct SchemaBounds {
         var bytes: UInt64 = 2
         for (name, property) in schema.properties {
             guard let value = SchemaBounds(property, isResource: property.isEmbedded) else { continue }
-            if let name = CELFieldName.escaped(name) { fields[name] = value.bounds }
+            for name in CELFieldName.spellings(name) { fields[name] = value.bounds }
             guard schema.rules.required.contains(name), property.standard == nil else { continue }
             bytes += UInt64(name.utf8.count) + value.bytesMin + 4
         }

@@ -16,6 +16,13 @@ struct SchemaDeclarationRules {
             let supported = ["array", "boolean", "integer", "number", "object", "string"]
             self.errors.append(.notSupported(path.child("type"), type, supported))
         }
+        if isRoot, schema.flag("nullable") {
+            self.errors.append(.forbidden(path.child("nullable"), "nullable cannot be true at the root"))
+        }
+        let preserves = "x-kubernetes-preserve-unknown-fields"
+        if schema[preserves] == .bool(false) {
+            self.errors.append(.invalid(path.child(preserves), .bool(false), "must be true or undefined"))
+        }
         if schema.flag("uniqueItems") {
             let text = "uniqueItems cannot be set to true since the runtime complexity becomes quadratic"
             self.errors.append(.forbidden(path.child("uniqueItems"), text))
@@ -94,7 +101,7 @@ struct SchemaDeclarationRules {
             return
         }
         guard ["atomic", "set", "map"].contains(listType) else {
-            return self.errors.append(.notSupported(place, listType, ["atomic", "map", "set"]))
+            return self.errors.append(.notSupported(place, listType, ["atomic", "set", "map"]))
         }
         if schema["type"]?.string != "array" {
             let text = "must be array if x-kubernetes-list-type is specified"

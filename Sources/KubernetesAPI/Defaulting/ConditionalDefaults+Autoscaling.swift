@@ -4,6 +4,12 @@ extension ConditionalDefaults {
     private typealias HPA = AutoscalingV2
 
     static func addAutoscaling(_ table: inout RuleTable) {
+        table.add(AutoscalingV1.HorizontalPodAutoscaler.self) { autoscaler in
+            guard autoscaler.spec.targetCPUUtilizationPercentage == nil,
+                autoscaler.metadata.annotations["autoscaling.alpha.kubernetes.io/metrics"] == nil
+            else { return }
+            autoscaler.spec.targetCPUUtilizationPercentage = Self.cpuMetric.resource?.target.averageUtilization
+        }
         table.add(HPA.HorizontalPodAutoscalerSpec.self) { spec in
             if spec.metrics.isEmpty { spec.metrics = [Self.cpuMetric] }
             guard var behavior = spec.behavior else { return }

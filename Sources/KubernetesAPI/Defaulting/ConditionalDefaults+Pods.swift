@@ -6,6 +6,14 @@ extension ConditionalDefaults {
             Self.requestsFromLimits(&pod.spec)
             pod.spec.enableServiceLinks = pod.spec.enableServiceLinks ?? true
             if pod.spec.hostNetwork { Self.hostPorts(&pod.spec) }
+            if pod.spec.terminationGracePeriodSeconds ?? 0 < 0 { pod.spec.terminationGracePeriodSeconds = 1 }
+        }
+        table.add(CoreV1.PodStatus.self) { status in
+            // `podIP` is the first of `podIPs`, and decides where they differ: older clients know only that.
+            let address = status.podIP.orDefault(status.podIPs.first?.ip ?? "")
+            guard !address.isEmpty else { return }
+            status.podIP = address
+            if status.podIPs.first?.ip != address { status.podIPs = [CoreV1.PodIP { $0.ip = address }] }
         }
         table.add(CoreV1.PodSpec.self) { spec in
             // `serviceAccount` is the old name of `serviceAccountName`; both show the same.

@@ -2,6 +2,10 @@ internal import Wire
 
 extension ConditionalDefaults {
     static func addWorkloads(_ table: inout RuleTable) {
+        // The annotation is there before fields are tracked, so that it has a manager.
+        table.add(AppsV1.DaemonSet.self) {
+            TemplateGeneration.set(TemplateGeneration.of($0.metadata), on: &$0.metadata)
+        }
         table.add(AppsV1.DeploymentStrategy.self) { strategy in
             strategy.type = strategy.type.orDefault("RollingUpdate")
             guard strategy.type == "RollingUpdate" else { return }

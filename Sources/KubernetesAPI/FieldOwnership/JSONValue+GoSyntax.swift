@@ -28,7 +28,7 @@ extension JSONValue {
     }
 
     /// Go's `%v`.
-    var goText: String {
+    package var goText: String {
         switch self {
         case .null: "<nil>"
         case .bool, .integer, .double: self.text

@@ -40,8 +40,13 @@ package struct ScaleFields: Sendable {
             parent.owned[key] = FieldManagers.Owned(
                 fields: self.parentReplicas,
                 apiVersion: self.parentVersion,
-                time: owned.time
+                time: nil
             )
         }
+    }
+
+    /// Kubernetes notes no time for the managers that came through `scale`.
+    package static func dropTimes(in parent: inout FieldManagers) {
+        for key in parent.owned.keys where key.subresource == "scale" { parent.owned[key]?.time = nil }
     }
 }

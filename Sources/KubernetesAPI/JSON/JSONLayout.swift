@@ -47,7 +47,8 @@ final class JSONLayout: Sendable {
         let fields: Range<Int>
         /// The places of the fields among these, by their numbers; -1 where there is none.
         let numbers: Range<Int>
-        let hasForm: Bool
+        /// Nil where it is an object of its fields.
+        let form: JSONForm?
     }
 
     let shapes: [Shape]
@@ -107,7 +108,7 @@ final class JSONLayout: Sendable {
                 Shape(
                     fields: firstField..<fields.count,
                     numbers: firstNumber..<places.count,
-                    hasForm: JSONForm(schema) != nil
+                    form: JSONForm(schema)
                 )
             )
         }

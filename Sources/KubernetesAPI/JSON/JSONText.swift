@@ -48,19 +48,18 @@ extension [UInt8] {
 extension UnsafeBufferPointer<UInt8> {
     /// Every byte is of ASCII and stands for itself in JSON, as nearly all are.
     var isPlain: Bool {
-        var index = 0
-        while index + 8 <= self.count {
-            guard self.isPlainWord(at: index) else { return false }
-            index += 8
-        }
-        return self[index...].allSatisfy { $0 < 0x80 && !Self.isSpecial($0) }
+        guard self.count >= 8 else { return self.allSatisfy { $0 < 0x80 && !Self.isSpecial($0) } }
+        // Without a branch in the loop the compiler tests several words at once.
+        var marks = self.plainMarks(at: self.count - 8)
+        for word in 0..<self.count / 8 { marks &= self.plainMarks(at: word &* 8) }
+        return marks == Self.tops
     }
 
     /// Where the next byte lies that may not stand for itself in JSON.
     fileprivate func plainCount(from start: Int) -> Int {
         var index = start
         while index < self.count {
-            while index + 8 <= self.count, self.isPlainWord(at: index) { index += 8 }
+            while index + 8 <= self.count, self.plainMarks(at: index) == Self.tops { index += 8 }
             // Eight that are not all plain, or the last few.
             for _ in 0..<Swift.min(8, self.count - index) {
                 if Self.isSpecial(self[index]) { return index }
@@ -79,12 +78,15 @@ extension UnsafeBufferPointer<UInt8> {
         }
     }
 
-    /// Whether eight bytes are all plain. They are tested together, as parts of one number: of each byte that passes a
-    /// test the highest bit is set afterwards.
-    private func isPlainWord(at index: Int) -> Bool {
+    /// The highest bit of each of eight bytes.
+    private static var tops: UInt64 { 0x8080_8080_8080_8080 }
+
+    /// Tests eight bytes together, as parts of one number: of each byte that is plain the highest bit is set.
+    @inline(__always)
+    private func plainMarks(at index: Int) -> UInt64 {
         let word = UnsafeRawBufferPointer(self).loadUnaligned(fromByteOffset: index, as: UInt64.self)
         let ones: UInt64 = 0x0101_0101_0101_0101
-        let tops = ones << 7
+        let tops = Self.tops
         func differs(_ word: UInt64, from byte: UInt8) -> UInt64 {
             ((word ^ (ones &* UInt64(byte))) | tops) &- ones
         }
@@ -92,6 +94,6 @@ extension UnsafeBufferPointer<UInt8> {
         let isUnquoted = differs(word, from: UInt8(ascii: "\"")) & differs(word, from: UInt8(ascii: "\\"))
         // "<" and ">" differ in one bit, which is set here.
         let isNoMark = differs(word, from: UInt8(ascii: "&")) & differs(word | (ones &* 2), from: UInt8(ascii: ">"))
-        return isPrinted & isUnquoted & isNoMark & ~word & tops == tops
+        return isPrinted & isUnquoted & isNoMark & ~word & tops
     }
 }

@@ -4,7 +4,14 @@ internal import Wire
 extension ProtobufJSONEncoder {
     // MARK: numbers
 
+    @inline(__always)
     func varint(_ position: inout Int, _ end: Int) throws(Unreadable) -> UInt64 {
+        guard position < end, self.input[position] < 0x80 else { return try self.longVarint(&position, end) }
+        position += 1
+        return UInt64(self.input[position - 1])
+    }
+
+    private func longVarint(_ position: inout Int, _ end: Int) throws(Unreadable) -> UInt64 {
         var result: UInt64 = 0
         var shift: UInt64 = 0
         while position < end, shift < 70 {
@@ -18,6 +25,7 @@ extension ProtobufJSONEncoder {
     }
 
     /// The content of a field whose tag was read; of a number, its bytes.
+    @inline(__always)
     func content(_ wireType: UInt8, _ position: inout Int, _ end: Int) throws(Unreadable) -> Span {
         var start = position
         switch wireType {
@@ -78,7 +86,7 @@ extension ProtobufJSONEncoder {
             self.raw(":")
             self.spans.append(entry.value)
             try self.value(field, self.spans.count - 1, depth: depth)
-            self.spans.removeLast()
+            self.spans.truncate(to: self.spans.count - 1)
         }
         self.raw("}")
         self.entries.removeLast(self.entries.count - mark)
@@ -108,7 +116,7 @@ extension ProtobufJSONEncoder {
     /// A message that does not stand as an object of its fields. The frequent ones are read here.
     mutating func form(_ place: Int, _ chain: Int) throws(Unreadable) {
         let schema = self.layout.schemas[place]
-        switch JSONForm(schema) {
+        switch self.layout.shapes[place].form {
         case .quantity:
             let text = try self.last(1, of: chain)
             if let text, text.start < text.end { return try self.text(text) }
@@ -116,12 +124,13 @@ extension ProtobufJSONEncoder {
         case .rawValue, .rawObject:
             let raw = try self.last(JSONForm.rawField(of: schema), of: chain)
             guard let raw, raw.start < raw.end else { return self.raw("null") }
-            self.output.append(contentsOf: self.input[raw.start..<raw.end])
+            self.output.append(contentsOf: UnsafeBufferPointer(rebasing: self.input[raw.start..<raw.end]))
         case .time where chain >= 0 && self.spans[chain].next < 0:
             guard let seconds = try self.seconds(self.spans[chain]) else { return self.raw("null") }
             self.raw("\"")
-            TimeText.append(seconds: seconds, to: &self.output)
+            self.write { TimeText.append(seconds: seconds, to: &$0) }
             self.raw("\"")
+        case .time where chain < 0: self.raw("null")
         default:
             var bytes: [UInt8] = []
             var link = chain
@@ -130,7 +139,7 @@ extension ProtobufJSONEncoder {
                 link = self.spans[link].next
             }
             guard let message = try? Message(schema, protobuf: bytes) else { throw Unreadable() }
-            self.output += MessageJSONEncoder.encode(message, withTypeMeta: false)
+            self.output.append(contentsOf: MessageJSONEncoder.encode(message, withTypeMeta: false))
         }
     }
 

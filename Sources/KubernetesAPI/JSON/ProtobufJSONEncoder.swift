@@ -5,7 +5,7 @@ package import Wire
 ///
 /// A field's place in JSON is not its place among the bytes. So the bytes of a message are walked through once, which
 /// notes where each field lies, and then its fields are written in their order.
-package struct ProtobufJSONEncoder {
+package struct ProtobufJSONEncoder: ~Copyable {
     /// The bytes are none that this reads; whoever decodes them is told why.
     struct Unreadable: Error {}
 
@@ -23,38 +23,73 @@ package struct ProtobufJSONEncoder {
     }
 
     let layout: JSONLayout
-    let input: UnsafeBufferPointer<UInt8>
-    var output: [UInt8] = []
+    private var bytes = ScratchList<UInt8>(capacity: 1024)
+    var output = ScratchList<UInt8>(capacity: 1024)
     /// What is noted of the messages that are being written, the innermost last.
-    var spans: [Span] = []
+    var spans = ScratchList<Span>(capacity: 32)
     /// The first and the last occurrence of each field of those messages.
-    private var firsts: [Int] = []
-    private var lasts: [Int] = []
+    private var firsts = ScratchList<Int>(capacity: 128)
+    private var lasts = ScratchList<Int>(capacity: 128)
     var entries: [Entry] = []
+    /// For texts that others append to arrays.
+    private var spare: [UInt8] = []
 
-    private init(_ layout: JSONLayout, _ input: UnsafeBufferPointer<UInt8>) {
-        self.layout = layout
-        self.input = input
-        self.output.reserveCapacity(input.count * 5 / 4 + 256)
+    var input: UnsafeBufferPointer<UInt8> { self.bytes.elements }
+
+    /// An encoder for any number of messages of one type, which keeps its memory from one to the next.
+    package init(_ schema: MessageSchema) {
+        self.layout = JSONLayout.of(schema)
+    }
+
+    /// Lends the JSON text of a message to `body`.
+    /// - Parameter suffix: further fields, as if they stood behind the bytes.
+    /// - Returns: nil where the bytes are nothing that can be written so. Decoding them tells what they are.
+    package mutating func withText<Result>(
+        of bytes: Swift.Span<UInt8>,
+        appending suffix: [UInt8],
+        withTypeMeta: Bool,
+        _ body: (UnsafeRawBufferPointer) -> Result
+    ) -> Result? {
+        self.bytes.truncate(to: 0)
+        self.output.truncate(to: 0)
+        self.spans.truncate(to: 0)
+        bytes.withUnsafeBufferPointer { self.bytes.append(contentsOf: $0) }
+        self.bytes.append(contentsOf: suffix)
+        self.spans.append(Span(start: 0, end: self.bytes.count))
+        do {
+            try self.object(0, 0, depth: 1, withTypeMeta: withTypeMeta)
+        } catch {
+            return nil
+        }
+        return body(UnsafeRawBufferPointer(self.output.elements))
     }
 
     /// The JSON text of a message; of a kind, unless told otherwise, with `kind` and `apiVersion` first.
     /// - Returns: nil where the bytes are nothing that can be written so. Decoding them tells what they are.
-    package static func encode(_ schema: MessageSchema, _ bytes: ArraySlice<UInt8>, withTypeMeta: Bool = true)
+    package static func encode(
+        _ schema: MessageSchema,
+        _ bytes: ArraySlice<UInt8>,
+        appending suffix: [UInt8] = [],
+        withTypeMeta: Bool = true
+    )
         -> [UInt8]?
     {
-        bytes.withUnsafeBufferPointer { input in
-            var encoder = Self(JSONLayout.of(schema), input)
-            do throws(Unreadable) {
-                encoder.spans.append(Span(start: 0, end: input.count))
-                try encoder.object(0, 0, depth: 1, withTypeMeta: withTypeMeta)
-            } catch {
-                return nil
-            }
-            return encoder.output
-        }
+        var encoder = Self(schema)
+        return encoder.withText(of: bytes.span, appending: suffix, withTypeMeta: withTypeMeta) { Array($0) }
     }
 
+    mutating func write(_ append: (inout [UInt8]) -> Void) {
+        self.spare.removeAll(keepingCapacity: true)
+        append(&self.spare)
+        self.output.append(contentsOf: self.spare)
+    }
+
+    private mutating func digits(_ number: some BinaryInteger) {
+        var text = String(number)
+        text.withUTF8 { self.output.append(contentsOf: $0) }
+    }
+
+    @inline(__always)
     mutating func raw(_ text: StaticString) {
         self.output.append(contentsOf: UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount))
     }
@@ -70,16 +105,16 @@ package struct ProtobufJSONEncoder {
         depth: Int,
         withTypeMeta: Bool = false
     ) throws(Unreadable) {
-        guard !self.layout.shapes[place].hasForm else { return try self.form(place, chain) }
+        guard self.layout.shapes[place].form == nil else { return try self.form(place, chain) }
         self.raw("{")
         var isFirst = true
         if withTypeMeta {
             let schema = self.layout.schemas[place]
             if schema.isKind {
                 self.raw(#""kind":"#)
-                self.output += JSONValue.string(schema.shortName).encoded
+                self.output.append(contentsOf: JSONValue.string(schema.shortName).encoded)
                 self.raw(#","apiVersion":"#)
-                self.output += JSONValue.string(schema.apiVersion).encoded
+                self.output.append(contentsOf: JSONValue.string(schema.apiVersion).encoded)
                 isFirst = false
             }
         }
@@ -96,10 +131,8 @@ package struct ProtobufJSONEncoder {
         guard depth <= MessageLimits.depthMax else { throw Unreadable() }
         let shape = self.layout.shapes[place]
         let (base, mark) = (self.firsts.count, self.spans.count)
-        for _ in shape.fields {
-            self.firsts.append(-1)
-            self.lasts.append(-1)
-        }
+        self.firsts.append(-1, count: shape.fields.count)
+        self.lasts.append(-1, count: shape.fields.count)
         var link = chain
         while link >= 0 {
             let span = self.spans[link]
@@ -108,11 +141,13 @@ package struct ProtobufJSONEncoder {
         }
         for index in shape.fields {
             let found = self.firsts[base + index - shape.fields.lowerBound]
+            // Most fields of most messages are not set.
+            if found < 0, self.layout.fields[index].isLeftOut, !self.layout.fields[index].isInline { continue }
             try self.field(self.layout.fields[index], found, &isFirst, depth: depth)
         }
-        self.firsts.removeLast(shape.fields.count)
-        self.lasts.removeLast(shape.fields.count)
-        self.spans.removeLast(self.spans.count - mark)
+        self.firsts.truncate(to: base)
+        self.lasts.truncate(to: base)
+        self.spans.truncate(to: mark)
     }
 
     /// Notes where the fields of a message lie.
@@ -165,7 +200,7 @@ package struct ProtobufJSONEncoder {
         if !isSet, field.isLeftOut { return }
         if !isFirst { self.raw(",") }
         isFirst = false
-        self.output.append(contentsOf: self.layout.text[field.name])
+        self.layout.text.withUnsafeBufferPointer { self.output.append(contentsOf: .init(rebasing: $0[field.name])) }
         guard isSet else { return try self.absent(field, depth: depth) }
         switch field.label {
         case .singular: try self.value(field, found, depth: depth)
@@ -214,16 +249,18 @@ package struct ProtobufJSONEncoder {
         let span = self.spans[found]
         switch field.kind {
         case .bool: self.raw(self.number(span) != 0 ? "true" : "false")
-        case .int32: self.output += String(Int32(truncatingIfNeeded: self.number(span))).utf8
-        case .int64: self.output += String(Int64(bitPattern: self.number(span))).utf8
-        case .uint32: self.output += String(UInt32(truncatingIfNeeded: self.number(span))).utf8
-        case .uint64: self.output += String(self.number(span)).utf8
-        case .double: self.output += JSONValue.double(Double(bitPattern: self.fixed(span))).encoded
+        case .int32: self.digits(Int32(truncatingIfNeeded: self.number(span)))
+        case .int64: self.digits(Int64(bitPattern: self.number(span)))
+        case .uint32: self.digits(UInt32(truncatingIfNeeded: self.number(span)))
+        case .uint64: self.digits(self.number(span))
+        case .double: self.output.append(contentsOf: JSONValue.double(Double(bitPattern: self.fixed(span))).encoded)
         case .float:
             let float = Float(bitPattern: UInt32(truncatingIfNeeded: self.fixed(span)))
-            self.output += JSONValue.double(Double(float)).encoded
+            self.output.append(contentsOf: JSONValue.double(Double(float)).encoded)
         case .string: try self.text(span)
-        case .bytes: self.output.appendJSON(text: Base64.encode(Array(self.input[span.start..<span.end])))
+        case .bytes:
+            let text = Base64.encode(Array(self.input[span.start..<span.end]))
+            self.write { $0.appendJSON(text: text) }
         case .message: try self.object(field.inner, found, depth: depth + 1, withTypeMeta: field.isTyped)
         }
     }
@@ -237,6 +274,6 @@ package struct ProtobufJSONEncoder {
             return
         }
         guard String(validating: text, as: UTF8.self) != nil, !text.contains(0) else { throw Unreadable() }
-        self.output.appendJSON(utf8: text)
+        self.write { $0.appendJSON(utf8: text) }
     }
 }

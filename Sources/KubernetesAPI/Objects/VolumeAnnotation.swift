@@ -12,4 +12,7 @@ package enum VolumeAnnotation {
     package static let storageProvisioner = "volume.kubernetes.io/storage-provisioner"
     /// The same, as older provisioners read it.
     package static let betaStorageProvisioner = "volume.beta.kubernetes.io/storage-provisioner"
+
+    /// The storage class of a claim or volume, as it was named before `storageClassName`; it takes precedence.
+    package static let betaStorageClass = "volume.beta.kubernetes.io/storage-class"
 }

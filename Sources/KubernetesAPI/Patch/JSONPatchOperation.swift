@@ -13,13 +13,13 @@ struct JSONPatchOperation {
 
     static func list(_ patch: JSONValue) throws(StatusError) -> [JSONPatchOperation] {
         guard case .array(let elements) = patch else {
-            let message = "json: cannot unmarshal \(patch.kindName) into Go value of type jsonpatch.Patch"
+            let message = "json: cannot unmarshal \(patch.kindName) into Go value of type []handlers.jsonPatchOp"
             throw StatusError.badRequest("error decoding patch: \(message)")
         }
         var operations: [JSONPatchOperation] = []
         for element in elements {
             guard let object = element.object else {
-                let message = "json: cannot unmarshal \(element.kindName) into Go value of type jsonpatch.Operation"
+                let message = "json: cannot unmarshal \(element.kindName) into Go value of type handlers.jsonPatchOp"
                 throw StatusError.badRequest("error decoding patch: \(message)")
             }
             operations.append(try Self(object))
@@ -37,6 +37,5 @@ struct JSONPatchOperation {
         self.value = object["value"]
         let needsFrom = kind == .move || kind == .copy
         if needsFrom, self.from == nil { throw Patch.unprocessable }
-        if kind == .add || kind == .replace, self.value == nil { throw Patch.unprocessable }
     }
 }

@@ -70,9 +70,12 @@ struct JSONPatcher {
         let isLast = tokens.count == 1
         switch value {
         case .object(var object):
-            if isLast, case .add(let new) = change {
+            switch change {
+            // Unlike RFC 6902 §4.3, Kubernetes replaces a member that is not there, and many patches count on it.
+            case .add(let new) where isLast, .replace(let new) where isLast:
                 object[token] = new
                 return .object(object)
+            default: break
             }
             guard let held = object[token] else { throw Patch.unprocessable }
             if isLast, case .remove = change {

@@ -21,7 +21,8 @@ extension StrategicMerge {
             guard let object = change.object, let key = object[mergeKey] else {
                 throw StatusError(.unknown, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
             }
-            let place = places[key]
+            // A list that is new is taken as it is, also with a key that stands twice.
+            let place = original.isEmpty ? nil : places[key]
             let held = place.flatMap { result[$0].object } ?? JSONObject()
             let merged = JSONValue.object(try Self.merge(object, into: held, member.context))
             changes[index] = merged

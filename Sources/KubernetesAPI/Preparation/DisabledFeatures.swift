@@ -21,13 +21,14 @@ package enum DisabledFeatures {
         "ClusterTrustBundleProjection", "CoordinatedLeaderElection", "DynamicResourceAllocation", "ImageVolume",
         "InPlacePodVerticalScaling", "InPlacePodVerticalScalingAllocatedStatus", "PodLevelResources", "ProcMountType",
         "ResourceHealthStatus", "SELinuxChangePolicy", "SupplementalGroupsPolicy", "UserNamespacesSupport",
-        "VolumeAttributesClass",
+        "VolumeAttributesClass", "MaxUnavailableStatefulSet",
     ]
 
     /// Fields of which the schema does not say what they belong to.
     private static let others = [
         "k8s.io.api.core.v1.PodSpec.hostUsers": "UserNamespacesSupport",
         "k8s.io.api.core.v1.SecurityContext.procMount": "ProcMountType",
+        "k8s.io.api.apps.v1.RollingUpdateStatefulSetStrategy.maxUnavailable": "MaxUnavailableStatefulSet",
     ]
 
     private static let plans: [MessageSchema: Plan] = {

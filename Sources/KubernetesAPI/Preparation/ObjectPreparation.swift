@@ -10,11 +10,34 @@ package enum ObjectPreparation {
         switch object.schema {
         case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, &object, JobSelector.generate)
         case AppsV1.DaemonSet.schema:
-            Self.edit(AppsV1.DaemonSet.self, &object) { TemplateGeneration.set(1, on: &$0.metadata) }
+            Self.edit(AppsV1.DaemonSet.self, &object) {
+                TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
+            }
+        default: Self.normalize(&object)
+        }
+    }
+
+    /// Gives a new Job, whose defaults are set and tracked, back the labels that it came with: one that came without
+    /// gets those of its pods once their selector is generated.
+    package static func deferInheritedLabels(of object: inout Message, sent: Message) {
+        guard object.schema == BatchV1.Job.schema else { return }
+        Self.edit(BatchV1.Job.self, &object) { job in
+            if job.spec.manualSelector != true { job.metadata.labels = ObjectMetadata.of(sent).labels }
+        }
+    }
+
+    /// The steps that creates and updates share.
+    private static func normalize(_ object: inout Message) {
+        switch object.schema {
         case CoreV1.PersistentVolumeClaim.schema:
             Self.edit(CoreV1.PersistentVolumeClaim.self, &object) { VolumeDataSource.align(&$0.spec) }
         case APIExtensionsV1.CustomResourceDefinition.schema:
             Self.edit(APIExtensionsV1.CustomResourceDefinition.self, &object, DefinitionStatus.noteStoredVersion)
+        case CoreV1.ServiceAccount.schema:
+            Self.edit(CoreV1.ServiceAccount.self, &object) { account in
+                account.secrets = account.secrets.map { secret in CoreV1.ObjectReference { $0.name = secret.name } }
+            }
+        case CoreV1.Node.schema: Self.edit(CoreV1.Node.self, &object) { $0.spec.configSource = nil }
         default: break
         }
     }
@@ -45,9 +68,7 @@ package enum ObjectPreparation {
                 let isChanged = set.spec.template != oldSet.spec.template
                 TemplateGeneration.set(isChanged ? generation &+ 1 : generation, on: &set.metadata)
             }
-        case APIExtensionsV1.CustomResourceDefinition.schema:
-            Self.edit(APIExtensionsV1.CustomResourceDefinition.self, &object, DefinitionStatus.noteStoredVersion)
-        default: break
+        default: Self.normalize(&object)
         }
     }
 

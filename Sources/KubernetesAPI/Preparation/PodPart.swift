@@ -6,6 +6,9 @@ enum PodPart {
         switch subresource {
         case "ephemeralcontainers": pod.spec.ephemeralContainers = sent.spec.ephemeralContainers
         case "resize": Self.resize(&pod, as: sent.spec)
+        case "status":
+            pod = sent
+            pod.status.qosClass = sent.status.qosClass.orDefault(old.status.qosClass)
         default: return sent
         }
         return pod

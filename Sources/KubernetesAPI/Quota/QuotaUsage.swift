@@ -86,7 +86,7 @@ package enum QuotaUsage {
 
     private static func claim(_ claim: CoreV1.PersistentVolumeClaim) -> [String: Quantity] {
         var usage: [String: Quantity] = [:]
-        let annotated = claim.metadata.annotations["volume.beta.kubernetes.io/storage-class"]
+        let annotated = claim.metadata.annotations[VolumeAnnotation.betaStorageClass]
         let storageClass = annotated ?? claim.spec.storageClassName ?? ""
         if !storageClass.isEmpty {
             usage["\(storageClass)\(Self.classMark)persistentvolumeclaims"] = Quantity(1)

@@ -75,7 +75,7 @@ struct LabelSelectorParser {
         }
         if self.peek(inValues: true) == .closeParenthesis {
             _ = self.take(inValues: true)
-            return []
+            return [""]
         }
         var values: [String] = []
         while true {

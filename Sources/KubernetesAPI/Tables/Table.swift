@@ -59,7 +59,7 @@ package struct Table: Sendable {
             writer.value(.array(row.conditions))
         }
         switch self.include {
-        case .none: break
+        case .none: writer.raw(#","object":null"#)
         case .metadata:
             writer.raw(#","object":{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":"#)
             writer.raw(MessageJSONEncoder.encode(ObjectMetadata.of(object).underlying))

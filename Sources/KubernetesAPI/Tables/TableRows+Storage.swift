@@ -9,7 +9,8 @@ extension TableRows {
             return [
                 name, .string(spec.capacity["storage"]?.string ?? "0"), .string(Self.modes(spec.accessModes)),
                 .string(spec.persistentVolumeReclaimPolicy), .string(isEnding ? "Terminating" : volume.status.phase),
-                .string(claim), .string(spec.storageClassName),
+                .string(claim),
+                .string(volume.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), .string(volume.status.reason), age,
                 .string(spec.volumeMode ?? CellText.unset),
             ]
@@ -21,7 +22,8 @@ extension TableRows {
             return [
                 name, .string(isEnding ? "Terminating" : claim.status.phase), .string(spec.volumeName),
                 .string(isBound ? claim.status.capacity["storage"]?.string ?? "0" : ""),
-                .string(isBound ? Self.modes(claim.status.accessModes) : ""), .string(spec.storageClassName ?? ""),
+                .string(isBound ? Self.modes(claim.status.accessModes) : ""),
+                .string(claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName ?? ""),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), age,
                 .string(spec.volumeMode ?? CellText.unset),
             ]

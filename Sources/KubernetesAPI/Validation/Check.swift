@@ -24,6 +24,27 @@ enum Check {
         return supported.contains(value) ? [] : [.notSupported(path, value, supported)]
     }
 
+    /// The same for an optional field, in which an empty text is a value like any other.
+    static func oneOf(ifSet value: String?, _ supported: [String], _ path: FieldPath) -> [FieldError] {
+        guard let value, !supported.contains(value) else { return [] }
+        return [.notSupported(path, value, supported)]
+    }
+
+    /// Applies one of `NameRules` to an optional field.
+    static func name(ifSet value: String?, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
+        value.map { Self.name($0, path, rule) } ?? []
+    }
+
+    /// Applies one of `NameRules` to a text that may be left empty.
+    static func name(unlessEmpty value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
+        value.isEmpty ? [] : Self.name(value, path, rule)
+    }
+
+    /// Applies one of `NameRules` to a text that may not.
+    static func name(required value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
+        value.isEmpty ? [.required(path)] : Self.name(value, path, rule)
+    }
+
     /// Applies one of `NameRules`.
     static func name(_ value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
         rule(value).map { .invalid(path, value, $0) }
@@ -76,12 +97,12 @@ enum Check {
         guard value.isString else { return Self.nonNegative(value.intVal, path) }
         let digits = value.strVal.dropLast().utf8
         let isPercent = value.strVal.hasSuffix("%") && !digits.isEmpty && digits.allSatisfy(NameRules.isDigit)
-        return isPercent ? [] : [.invalid(path, value.strVal, NameRules.percentError)]
+        return isPercent ? [] : [.invalid(path, BadValue(value), NameRules.percentError)]
     }
 
     static func notMoreThanAll(_ value: IntStr.IntOrString?, _ path: FieldPath) -> [FieldError] {
         guard let value, let percent = value.percent, percent > 100 else { return [] }
-        return [.invalid(path, value.strVal, "must not be greater than 100%")]
+        return [.invalid(path, BadValue(value), "must not be greater than 100%")]
     }
 
     static func count(_ elements: some Collection, max: Int, _ path: FieldPath) -> [FieldError] {

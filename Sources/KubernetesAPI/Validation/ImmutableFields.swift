@@ -32,6 +32,7 @@ enum ImmutableFields {
         ],
         "Secret": ["type"],
         "PersistentVolume": [Field("spec.volumeMode", place: "volumeMode")],
+        "PersistentVolumeClaim": [Field("spec.volumeMode", place: "volumeMode")],
         "ResourceQuota": ["spec.scopes"],
         "EndpointSlice.discovery.k8s.io": ["addressType"],
         "IngressClass.networking.k8s.io": ["spec.controller"],
@@ -66,6 +67,10 @@ enum ImmutableFields {
 }
 
 extension BadValue {
+    /// A moment as Go prints it: `2020-01-01 00:00:00 +0000 UTC`.
+    init(secondsSinceEpoch seconds: Int64) {
+        self = .raw(TimeText.encode(seconds: seconds).replacing("T", with: " ").replacing("Z", with: " +0000 UTC"))
+    }
     /// A value as Kubernetes' messages print it; messages other than selectors only by their type.
     init(_ value: Value?) {
         switch value {

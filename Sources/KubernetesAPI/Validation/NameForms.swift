@@ -3,11 +3,12 @@ enum NameForms {
     /// The rule for names of a kind; most are subdomains.
     static func rule(of kind: GroupKind) -> (String) -> [String] {
         switch kind.description {
-        case "Namespace": NameRules.dnsLabel
+        case "Namespace", "StatefulSet.apps": NameRules.dnsLabel
         case "Service": NameRules.dns1035Label
         case "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io",
             "RoleBinding.rbac.authorization.k8s.io", "ClusterRoleBinding.rbac.authorization.k8s.io",
-            "APIService.apiregistration.k8s.io", "CertificateSigningRequest.certificates.k8s.io":
+            "APIService.apiregistration.k8s.io", "CertificateSigningRequest.certificates.k8s.io", "Event",
+            "PodDisruptionBudget.policy":
             NameRules.pathSegment
         default: NameRules.dnsSubdomain
         }

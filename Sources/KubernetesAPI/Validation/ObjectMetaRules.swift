@@ -32,7 +32,7 @@ enum ObjectMetaRules {
         errors += Self.ownerErrors(metadata.ownerReferences, path.child("ownerReferences"))
         errors += Self.finalizerErrors(metadata.finalizers, path.child("finalizers"))
         errors += Self.managedFieldErrors(metadata.managedFields, path.child("managedFields"))
-        if !Self.extensionGroups.contains(resource.group) {
+        if resource.custom == nil, !Self.extensionGroups.contains(resource.group) {
             errors += Self.standardErrors(metadata.finalizers, path.child("finalizers"))
         }
         return errors
@@ -63,7 +63,7 @@ enum ObjectMetaRules {
                 errors.append(.invalid(path.child("apiVersion"), owner.apiVersion, "version must not be empty"))
             }
             for (name, value) in [("kind", owner.kind), ("name", owner.name), ("uid", owner.uid)] where value.isEmpty {
-                errors.append(.invalid(path.child(name), value, "must not be empty"))
+                errors.append(.invalid(path.child(name), value, "\(name) must not be empty"))
             }
         }
         let controllers = owners.filter { $0.controller == true }
@@ -96,11 +96,13 @@ enum ObjectMetaRules {
     }
 
     private static func standardErrors(_ finalizers: [String], _ path: FieldPath) -> [FieldError] {
-        finalizers.enumerated().compactMap { index, finalizer in
-            guard !finalizer.contains("/"), !Self.standardFinalizers.contains(finalizer) else { return nil }
-            let detail = "name is neither a standard finalizer name nor is it fully qualified"
-            return .invalid(path.index(index), finalizer, detail)
-        }
+        finalizers.enumerated().flatMap { Self.prefixErrors(ofFinalizer: $1, path.index($0)) }
+    }
+
+    /// Only Kubernetes' own finalizers go without a domain.
+    static func prefixErrors(ofFinalizer name: String, _ path: FieldPath) -> [FieldError] {
+        guard !name.contains("/"), !Self.standardFinalizers.contains(name) else { return [] }
+        return [.invalid(path, name, "name is neither a standard finalizer name nor is it fully qualified")]
     }
 
     /// What a write may not change in the metadata.
@@ -130,8 +132,11 @@ enum ObjectMetaRules {
             ("deletionTimestamp", metadata.deletionTimestamp, old.deletionTimestamp),
         ]
         for (name, value, oldValue) in times where value?.seconds != oldValue?.seconds {
-            let text = value.map { BadValue.string(TimeText.encode(seconds: $0.seconds)) } ?? .null
+            let text = value.map { BadValue(secondsSinceEpoch: $0.seconds) } ?? .null
             errors.append(.invalid(path.child(name), text, Check.immutable))
+        }
+        if let seconds = metadata.deletionGracePeriodSeconds, seconds != old.deletionGracePeriodSeconds {
+            errors.append(.invalid(path.child("deletionGracePeriodSeconds"), .integer(seconds), Check.immutable))
         }
         return errors
     }

@@ -27,6 +27,7 @@ struct SchemaPlan: Sendable {
     private static let mayBeEmpty: Set<String> = [
         "k8s.io.api.apps.v1.StatefulSetSpec.serviceName", "k8s.io.api.core.v1.HTTPHeader.value",
         "k8s.io.api.core.v1.Sysctl.value", "k8s.io.api.storage.v1.TokenRequest.audience",
+        "k8s.io.api.discovery.v1.ForZone.name",
     ]
 
     /// The table knows only some of its words; its kind has a rule of its own.
@@ -36,7 +37,11 @@ struct SchemaPlan: Sendable {
     private static let ruledElsewhere: Set<String> = [
         "k8s.io.api.core.v1.DownwardAPIVolumeFile", "k8s.io.api.core.v1.ObjectFieldSelector",
         "k8s.io.api.core.v1.ResourceFieldSelector", "k8s.io.api.core.v1.ServiceAccountTokenProjection",
-        "k8s.io.api.core.v1.Taint",
+        "k8s.io.api.core.v1.Taint", "k8s.io.api.core.v1.VolumeMount",
+        "k8s.io.api.core.v1.ScopedResourceSelectorRequirement",
+        APIExtensionsV1.CustomResourceColumnDefinition.schema.name,
+        APIExtensionsV1.CustomResourceSubresourceScale.schema.name, APIExtensionsV1.SelectableField.schema.name,
+        APIExtensionsV1.ServiceReference.schema.name,
     ]
 
     /// The plans of the message types that have rules, or hold messages that do.

@@ -7,7 +7,7 @@ package enum Validation {
         // Reviews and bindings are answered, not kept: they need no name.
         let isStored = resource.storagePrefix != nil
         var errors = isStored ? ObjectMetaRules.errors(ObjectMetadata.of(object), resource) : []
-        if let custom = resource.custom { return (errors + custom.errors(object, resource)).eachOnce }
+        if let custom = resource.custom { return custom.errors(object, resource, after: errors).eachOnce }
         errors += ValidationRules.create[object.schema]?(object) ?? []
         errors += ValidationRules.creation[object.schema]?(object) ?? []
         return Self.withSchemaErrors(errors, object)
@@ -24,9 +24,10 @@ package enum Validation {
         let metadata = ObjectMetadata.of(object)
         var errors = ObjectMetaRules.updateErrors(metadata, from: ObjectMetadata.of(old))
         errors += ObjectMetaRules.errors(metadata, resource)
-        if let custom = resource.custom { return (errors + custom.errors(object, resource, from: old)).eachOnce }
+        if let custom = resource.custom { return custom.errors(object, resource, from: old, after: errors).eachOnce }
         // What most status writes may touch holds nothing that the rules of the spec look at.
         guard subresource.isEmpty else {
+            if subresource == "status" { errors += ValidationRules.status[object.schema]?(object, old) ?? [] }
             return (errors + (ValidationRules.part[object.schema]?(object, old, subresource) ?? [])).eachOnce
         }
         let own = ValidationRules.create[object.schema]?(object) ?? []
@@ -36,10 +37,24 @@ package enum Validation {
         return Self.withSchemaErrors(errors, object)
     }
 
+    /// The errors that only the API version of a request knows: `events.k8s.io` is stricter than `v1`.
+    /// - Parameters:
+    ///   - object: in the stored version, as is `old`, which a new object has not.
+    ///   - served: the resource in the version of the request.
+    package static func versionErrors(_ object: Message, from old: Message?, served: ResourceDefinition) -> [FieldError]
+    {
+        guard served.schema == EventsV1.Event.schema else { return [] }
+        return EventRules.strictErrors(CoreV1.Event(underlying: object), from: old.map { CoreV1.Event(underlying: $0) })
+    }
+
     /// Adds what the schema alone can tell, where no rule has spoken of the field or of what it is in.
     private static func withSchemaErrors(_ errors: [FieldError], _ object: Message) -> [FieldError] {
         let named = Set(errors.map(\.field))
-        let others = SchemaRules.errors(object).filter { named.isDisjoint(with: $0.field.enclosing) }
+        var others = SchemaRules.errors(object).filter { named.isDisjoint(with: $0.field.enclosing) }
+        if object.schema == AppsV1.StatefulSet.schema {
+            // Its pods and claims are validated when they are made.
+            others.removeAll { $0.code == .required || $0.code == .notSupported }
+        }
         return (errors + others).eachOnce
     }
 }

@@ -19,10 +19,15 @@ enum ValidationRules {
 
     /// What must hold of a change through a subresource, by message type.
     static let part = Self.table.part
+    /// The rules of the subresource `status`, by message type.
+    static let status = Self.table.status
 
     private static let table: Registration = {
         var table = Registration()
         PodRules.register(&table)
+        PodStatusRules.register(&table)
+        WorkloadStatusRules.register(&table)
+        NamespaceRules.register(&table)
         WorkloadRules.register(&table)
         StatefulSetRules.register(&table)
         DaemonSetRules.register(&table)
@@ -64,6 +69,7 @@ enum ValidationRules {
         fileprivate(set) var creation: [MessageSchema: CreateRule] = [:]
         fileprivate(set) var update: [MessageSchema: UpdateRule] = [:]
         fileprivate(set) var part: [MessageSchema: PartRule] = [:]
+        fileprivate(set) var status: [MessageSchema: UpdateRule] = [:]
 
         mutating func always<T: TypedMessage>(_ type: T.Type, _ rule: @escaping @Sendable (T) -> [FieldError]) {
             self.create[T.schema] = { rule(T(underlying: $0)) }
@@ -78,6 +84,13 @@ enum ValidationRules {
             _ rule: @escaping @Sendable (_ object: T, _ old: T) -> [FieldError]
         ) {
             self.update[T.schema] = { rule(T(underlying: $0), T(underlying: $1)) }
+        }
+
+        mutating func onStatus<T: TypedMessage>(
+            _ type: T.Type,
+            _ rule: @escaping @Sendable (_ object: T, _ old: T) -> [FieldError]
+        ) {
+            self.status[T.schema] = { rule(T(underlying: $0), T(underlying: $1)) }
         }
 
         mutating func onPart<T: TypedMessage>(

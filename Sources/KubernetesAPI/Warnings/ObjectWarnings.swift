@@ -45,10 +45,12 @@ package enum ObjectWarnings {
             return PodWarnings.texts(pod.metadata, pod.spec, FieldPath())
         case CoreV1.Service.schema: return ServiceWarnings.texts(CoreV1.Service(underlying: object))
         case CoreV1.Node.schema:
-            let spec = CoreV1.Node(underlying: object).spec
-            return (spec.configSource == nil ? [] : ["spec.configSource: the feature is removed"])
-                + (spec.externalID.isEmpty
-                    ? [] : ["spec.externalID: this field is deprecated, and is unused by Kubernetes"])
+            guard !CoreV1.Node(underlying: object).spec.externalID.isEmpty else { return [] }
+            return ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
+        case DiscoveryV1.EndpointSlice.schema:
+            guard old == nil, DiscoveryV1.EndpointSlice(underlying: object).addressType == "FQDN" else { return [] }
+            return ["spec.addressType: FQDN endpoints are deprecated"]
+        case Unstructured.Object.schema: return Self.finalizers(of: object, from: old)
         case CoreV1.PersistentVolume.schema:
             return VolumeWarnings.texts(CoreV1.PersistentVolume(underlying: object))
         case CoreV1.PersistentVolumeClaim.schema:
@@ -61,6 +63,16 @@ package enum ObjectWarnings {
             else { return [] }
             return ["annotation \"\(annotation)\" is deprecated, please use 'spec.ingressClassName' instead"]
         default: return NodeLabelWarnings.texts(of: object)
+        }
+    }
+
+    /// Custom resources may have the finalizers without a domain that other kinds are refused.
+    private static func finalizers(of object: Message, from old: Message?) -> [String] {
+        let added = Set(ObjectMetadata.of(object).finalizers).subtracting(old.map(ObjectMetadata.of)?.finalizers ?? [])
+        return added.sorted().filter { !ObjectMetaRules.prefixErrors(ofFinalizer: $0, FieldPath()).isEmpty }.map {
+            "metadata.finalizers: \(GoSyntax.quoted($0)): prefer a domain-qualified finalizer name "
+                + ($0.contains(".") ? "including a path (/) " : "")
+                + "to avoid accidental conflicts with other finalizer writers"
         }
     }
 

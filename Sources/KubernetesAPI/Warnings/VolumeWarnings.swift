@@ -53,7 +53,7 @@ enum VolumeWarnings {
     }
 
     static func classAnnotation(_ metadata: MetaV1.ObjectMeta) -> [String] {
-        let annotation = "volume.beta.kubernetes.io/storage-class"
+        let annotation = VolumeAnnotation.betaStorageClass
         guard metadata.annotations[annotation] != nil else { return [] }
         let place = FieldPath("metadata.annotations").key(annotation)
         return [#"\#(place): deprecated since v1.8; use "storageClassName" attribute instead"#]

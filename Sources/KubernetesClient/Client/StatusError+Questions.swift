@@ -1,4 +1,5 @@
 package import KubernetesAPI
+internal import Wire
 
 /// What callers want to know of a refusal.
 extension StatusError {
@@ -24,5 +25,12 @@ extension StatusError {
     /// The namespace is being deleted, so that nothing new can be made in it.
     package var isNamespaceTerminating: Bool {
         self.isForbidden && self.status.details?.causes.contains { $0.reason == "NamespaceTerminating" } ?? false
+    }
+
+    /// The object that a write named by its UID is gone, whether or not another has its name now. An update is told so
+    /// by a failed precondition, a patch by validation.
+    package var isOfFormerObject: Bool {
+        if self.isConflict { return self.status.message.contains("Precondition failed: UID in precondition") }
+        return self.reason == .invalid && self.status.details?.causes.contains { $0.field == "metadata.uid" } == true
     }
 }

@@ -98,7 +98,7 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
         // Whoever may open a unix socket of ours is trusted.
         configuration.isLenient = self.server.peer.remoteAddress == nil
         configuration.acceptsAnyAuthority = !configuration.isLenient && limits.acceptsAnyAuthority
-        if self.server.isSecure { configuration.ownBufferBytesMin = .max }
+        if self.server.isSecure { configuration.ownBufferBytesMin = HTTP2Configuration.tlsRecordBytes }
         configuration.concurrentStreamsMax = limits.concurrentStreamsMax
         configuration.headerBytesMax = limits.headerBytesMax
         configuration.streamWindowBytes = limits.streamWindowBytes

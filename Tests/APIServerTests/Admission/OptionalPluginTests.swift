@@ -189,7 +189,11 @@ struct OptionalPluginTests {
                     == "Too many requests: Too many requests: limit reached on type Namespace for key default"
             )
             // The server's own limit has counted the one that was refused; the newer API leads to the same events.
-            let newer = #"{"metadata":{"name":"d"},"regarding":{"namespace":"kube-system"}}"#
+            let newer = """
+                {"metadata":{"name":"d"},"regarding":{"namespace":"kube-system"},"type":"Normal","action":"a",\
+                "eventTime":"2020-01-01T00:00:00.000000Z","reason":"r","reportingController":"c",\
+                "reportingInstance":"i"}
+                """
             let other = try await server.send(
                 "POST",
                 "/apis/events.k8s.io/v1/namespaces/kube-system/events",

@@ -46,7 +46,10 @@ struct PartAdmissionTests {
                     #expect(asked.count == 1)
                     return asked.first?.request ?? .null
                 }
-                let binding = try await ask("pods/bound/binding", #"{"target":{"kind":"Node","name":"n"}}"#)
+                let binding = try await ask(
+                    "pods/bound/binding",
+                    #"{"metadata":{"name":"bound"},"target":{"kind":"Node","name":"n"}}"#
+                )
                 #expect(binding["kind"] == Self.kind("", "v1", "Binding"))
                 #expect(binding["subResource"] == "binding")
                 #expect(binding["name"] == "bound")

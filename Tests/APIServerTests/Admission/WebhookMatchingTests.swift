@@ -44,7 +44,7 @@ struct WebhookMatchingTests {
                             #""name":"hook","port":\#(port),"path":"/by/service""#,
                             resources: #""configmaps""#
                         ),
-                        entry("gone", #""name":"gone","path":"x""#, resources: #""secrets""#),
+                        entry("gone", #""name":"gone","path":"/x""#, resources: #""secrets""#),
                         entry("port", #""name":"narrow""#, resources: #""serviceaccounts""#),
                     ]
                 )

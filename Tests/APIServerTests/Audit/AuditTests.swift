@@ -90,7 +90,9 @@ struct AuditTests {
         #expect(event["stage"] == "ResponseComplete")
         #expect(event["verb"] == "create")
         #expect(event["requestURI"] == "/api/v1/namespaces/default/configmaps")
-        #expect(event["user"] == ["username": "admin", "groups": ["system:masters", "system:authenticated"]])
+        #expect(event["user"]?["username"] == "admin")
+        #expect(event["user"]?["groups"] == ["system:masters", "system:authenticated"])
+        #expect(event["user"]?["extra"]?.object?.keys == ["authentication.kubernetes.io/credential-id"])
         #expect(event["sourceIPs"] == ["127.0.0.1"])
         #expect(
             event["objectRef"]

@@ -64,7 +64,9 @@ struct CustomOpenAPITests {
     @Test func kindsWithoutSchemaAreAnyObjects() throws {
         let (old, new) = try Self.kind(#"{"type":"object","x-kubernetes-preserve-unknown-fields":true}"#)
         let kind: JSONValue = [["group": "example.org", "kind": "Widget", "version": "v1"]]
-        #expect(old == ["type": "object", "x-kubernetes-group-version-kind": kind])
+        #expect(
+            old == ["type": "object", "x-kubernetes-group-version-kind": kind, "x-kubernetes-selectable-fields": []]
+        )
         #expect(new?["properties"]?.object?.keys == ["apiVersion", "kind", "metadata"])
     }
 

@@ -41,7 +41,7 @@ struct CustomRuleTests {
                 ]
             )
             let names = try await create(#"{"replicas":1,"minReplicas":1,"names":["a","x"]}"#)
-            #expect(self.causes(names) == [#"spec.names[1]: Invalid value: "x": failed rule: self != 'x'"#])
+            #expect(self.causes(names) == [#"spec.names[1]: Invalid value: "string": failed rule: self != 'x'"#])
             let absent = try await create(#"{"replicas":1}"#)
             #expect(
                 self.causes(absent) == [
@@ -57,7 +57,7 @@ struct CustomRuleTests {
             let good = try await create(#"{"replicas":2,"minReplicas":1,"fixed":"f","image":"r/i"}"#)
             #expect(good.status == 201)
             let changed = try await server.mergePatch(self.tabs + "/a", #"{"spec":{"fixed":"g"}}"#)
-            #expect(self.causes(changed) == [#"spec.fixed: Invalid value: "g": is fixed"#])
+            #expect(self.causes(changed) == [#"spec.fixed: Invalid value: "string": is fixed"#])
             #expect(try await server.mergePatch(self.tabs + "/a", #"{"spec":{"replicas":3}}"#).status == 200)
         }
     }

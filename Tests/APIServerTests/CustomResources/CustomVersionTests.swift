@@ -35,7 +35,7 @@ struct CustomVersionTests {
             #expect(old["spec"] == ["cronSpec": "*"])
             #expect(
                 old.headers.first("warning")
-                    == #"299 - "stable.example.com/v1beta1 CronTab is deprecated""#
+                    == #"299 - "stable.example.com/v1beta1 CronTab is deprecated; use stable.example.com/v1 CronTab""#
             )
             let wrong = try await server.send("POST", self.tabs.replacing("v1/", with: "v1beta1/"), sent)
             #expect(

@@ -8,6 +8,8 @@ struct JSONPatchTests {
             #"{"a":[1,3]}"#, #"[{"op":"add","path":"/a/1","value":2},{"op":"add","path":"/a/-","value":4}]"#,
             #"{"a":[1,2,3,4]}"#
         ),
+        ("{}", #"[{"op":"replace","path":"/x","value":1}]"#, #"{"x":1}"#),
+        ("{}", #"[{"op":"add","path":"/a"}]"#, #"{"a":null}"#),
         (#"{"a":1,"b":2}"#, #"[{"op":"remove","path":"/a"}]"#, #"{"b":2}"#),
         (#"{"a":1}"#, #"[{"op":"replace","path":"/a","value":null}]"#, #"{"a":null}"#),
         (#"{"a/b":{"m~n":1}}"#, #"[{"op":"move","from":"/a~1b/m~0n","path":"/c"}]"#, #"{"a/b":{},"c":1}"#),
@@ -22,10 +24,10 @@ struct JSONPatchTests {
     }
 
     @Test(arguments: [
-        #"[{"op":"remove","path":"/x"}]"#, #"[{"op":"replace","path":"/x","value":1}]"#,
+        #"[{"op":"remove","path":"/x"}]"#, #"[{"op":"replace","path":"/x/y","value":1}]"#,
         #"[{"op":"add","path":"/x/y","value":1}]"#, #"[{"op":"test","path":"/a","value":2}]"#,
         #"[{"op":"add","path":"/l/5","value":1}]"#, #"[{"op":"what","path":"/a"}]"#, #"[{"op":"add","path":"a"}]"#,
-        #"[{"op":"move","from":"/x","path":"/y"}]"#, #"[{"op":"add","path":"/a"}]"#,
+        #"[{"op":"move","from":"/x","path":"/y"}]"#, #"[{"op":"replace","path":"/l/0","value":1}]"#,
         #"[{"op":"remove","path":""}]"#, #"[{"op":"add","path":"/l/01x","value":1}]"#,
     ])
     func refusesWhatDoesNotFit(patch: String) throws {

@@ -23,11 +23,6 @@ struct LabelSelectorTests {
         ("a=b c", "found 'c', expected: ',' or 'end of string'"),
         ("!=a", "found '!=', expected: !, identifier, or 'end of string'"),
         (
-            "a in ()",
-            "unable to parse requirement: values: Invalid value: []string{}: "
-                + "for 'in', 'notin' operators, values set can't be empty"
-        ),
-        (
             "a=-b",
             "unable to parse requirement: values[0][a]: Invalid value: \"-b\": a valid label must be an empty "
                 + "string or consist of alphanumeric characters, '-', '_' or '.', and must start and end "

@@ -104,8 +104,8 @@ struct DriverValidationTests {
             """
         #expect(
             try creationErrors(NodeV1.RuntimeClass.self, bad) == [
-                #"overhead.limits[x]: Invalid value: "x": must be a standard resource type or fully qualified"#,
-                #"overhead.limits[x]: Invalid value: "x": must be a standard resource for containers"#,
+                #"overhead.limits[x]: Invalid value: x: must be a standard resource type or fully qualified"#,
+                #"overhead.limits[x]: Invalid value: x: must be a standard resource for containers"#,
                 #"scheduling.tolerations[0].operator: Unsupported value: "x": supported values: "Equal", "Exists""#,
             ]
         )
@@ -118,7 +118,7 @@ struct DriverValidationTests {
             "reason":"R","eventTime":"2020-01-01T00:00:00.000000Z"}
             """
         let errors = try creationErrors(CoreV1.Event.self, event)
-        #expect(errors.first == "reportingController: Required value")
+        #expect(errors.first == "reportingComponent: Required value")
         #expect(errors.suffix(2) == ["reportingInstance: Required value", "action: Required value"])
     }
 }

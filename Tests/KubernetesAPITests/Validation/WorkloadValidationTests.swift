@@ -18,7 +18,14 @@ struct WorkloadValidationTests {
     }
 
     @Test(arguments: [
-        (#""replicas":1"#, ["spec.selector: Required value"]),
+        (
+            #""replicas":1"#,
+            [
+                "spec.selector: Required value",
+                #"spec.template.metadata.labels: Invalid value: map[string]string{"app":"w"}: `selector` does not "#
+                    + "match template `labels`",
+            ]
+        ),
         (
             #""replicas":-1,"selector":{"matchLabels":{"app":"w"}}"#,
             ["spec.replicas: Invalid value: -1: must be greater than or equal to 0"]
@@ -41,7 +48,8 @@ struct WorkloadValidationTests {
             #""selector":{"matchLabels":{"app":"w"}},"strategy":{"rollingUpdate":{"maxUnavailable":0,"#
                 + #""maxSurge":"0%"}}"#,
             [
-                "spec.strategy.rollingUpdate.maxUnavailable: Invalid value: 0: may not be 0 when `maxSurge` is 0"
+                "spec.strategy.rollingUpdate.maxUnavailable: Invalid value: "
+                    + #"intstr.IntOrString{Type:0, IntVal:0, StrVal:""}: may not be 0 when `maxSurge` is 0"#
             ]
         ),
         (

@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import Wire
 
 /// What an update leaves of a service: values that were given out to it and that the client need not repeat, and
 /// values that go with the service's type although the client has repeated them.
@@ -10,6 +11,7 @@ enum ServiceRetention {
             service.spec.healthCheckNodePort = old.spec.healthCheckNodePort
         }
         Self.dropWhatIsOfTheOldType(&service.spec, old.spec)
+        if service.spec.type != "LoadBalancer" { service.status.loadBalancer = CoreV1.LoadBalancerStatus() }
     }
 
     private static func keepAddress(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
@@ -40,6 +42,7 @@ enum ServiceRetention {
         if old.needsHealthCheck, !spec.needsHealthCheck, spec.healthCheckNodePort == old.healthCheckNodePort {
             spec.healthCheckNodePort = 0
         }
+        if spec.type == "ExternalName" { spec.internalTrafficPolicy = nil }
         if old.type == "LoadBalancer", spec.type != "LoadBalancer" {
             if spec.allocateLoadBalancerNodePorts == old.allocateLoadBalancerNodePorts {
                 spec.allocateLoadBalancerNodePorts = nil

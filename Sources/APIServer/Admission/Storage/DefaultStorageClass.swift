@@ -6,7 +6,7 @@ struct DefaultStorageClass: AdmissionStep {
     private static let marks = [
         "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class",
     ]
-    private static let oldAnnotation = "volume.beta.kubernetes.io/storage-class"
+    private static let oldAnnotation = VolumeAnnotation.betaStorageClass
 
     let stored: StoredObjects
 

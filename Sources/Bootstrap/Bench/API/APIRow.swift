@@ -44,8 +44,11 @@ struct APIRow: Hashable, Sendable {
             APIRow(kind: .watchAll, name: "watch", clients: 200),
             APIRow(kind: .watchAll, name: "watch", clients: 5_000),
             APIRow(kind: .watchOwnNode, name: "watch-own-node", clients: 5_000),
-            APIRow(kind: .list(.protobuf, query: ""), name: "list", clients: 1),
-            APIRow(kind: .list(.json, query: ""), name: "list-json", clients: 1),
+            // At version 0 kube-apiserver answers from its watch cache, whatever etcd it has.
+            APIRow(kind: .list(.protobuf, query: "?resourceVersion=0"), name: "list", clients: 1),
+            APIRow(kind: .list(.json, query: "?resourceVersion=0"), name: "list-json", clients: 1),
+            APIRow(kind: .list(.protobuf, query: "?limit=500"), name: "list-page", clients: 1),
+            APIRow(kind: .list(.json, query: "?limit=500"), name: "list-page-json", clients: 1),
             APIRow(kind: .list(.protobuf, query: "?labelSelector=none%3Dsuch"), name: "list-nothing", clients: 1),
             APIRow(kind: .listLarge, name: "list-large", clients: 10),
         ]

@@ -4,7 +4,18 @@ internal import Wire
 enum RoleRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(RBACV1.Role.self) { role in Self.errors(role.rules, isNamespaced: true) }
-        table.always(RBACV1.ClusterRole.self) { role in Self.errors(role.rules, isNamespaced: false) }
+        table.always(RBACV1.ClusterRole.self) { role in
+            Self.errors(role.rules, isNamespaced: false) + Self.errors(role.aggregationRule)
+        }
+    }
+
+    private static func errors(_ aggregation: RBACV1.AggregationRule?) -> [FieldError] {
+        guard let selectors = aggregation?.clusterRoleSelectors else { return [] }
+        let path: FieldPath = "aggregationRule.clusterRoleSelectors"
+        guard !selectors.isEmpty else {
+            return [.required(path, "at least one clusterRoleSelector required if aggregationRule is non-nil")]
+        }
+        return selectors.enumerated().flatMap { Check.selector($1, path.index($0)) }
     }
 
     private static func errors(_ rules: [RBACV1.PolicyRule], isNamespaced: Bool) -> [FieldError] {

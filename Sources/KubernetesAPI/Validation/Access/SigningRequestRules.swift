@@ -46,7 +46,8 @@ enum SigningRequestRules {
         if name == Self.legacySigner {
             return [.invalid(path, name, "the legacy signerName is not allowed via this API version")]
         }
-        var errors = Check.required(name, path)
+        guard !name.isEmpty else { return [.required(path)] }
+        var errors: [FieldError] = []
         let segments = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard segments.count == 2 else {
             let detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'"

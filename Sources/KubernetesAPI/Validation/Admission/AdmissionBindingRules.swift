@@ -14,8 +14,7 @@ enum AdmissionBindingRules {
             }
             if let params = spec.paramRef { errors += Self.errors(params, path.child("paramRef")) }
             if let resources = spec.matchResources {
-                // Kubernetes spells the field so in its messages.
-                errors += MatchResourceRules.errors(resources, path.child("matchResouces"))
+                errors += MatchResourceRules.errors(resources, path.child("matchResources"))
             }
             return errors + Self.errors(spec.validationActions, path.child("validationActions"))
         }

@@ -100,10 +100,8 @@ enum WebhookRules {
         }
         for (name, selector) in hook.selectors { errors += Check.selector(selector, path.child(name)) }
         supported("reinvocationPolicy", hook.reinvocationPolicy, ["IfNeeded", "Never"])
-        if (hook.client.url == nil) == (hook.client.service == nil) {
-            let detail = "exactly one of url or service is required"
-            errors.append(.required(path.child("clientConfig"), detail))
-        }
+        let service = hook.client.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
+        errors += WebhookClientRules.errors(url: hook.client.url, service: service, path.child("clientConfig"))
         return errors
             + MatchConditionRules.errors(hook.conditions, hasParams: false, path.child("matchConditions"))
     }

@@ -6,8 +6,10 @@ enum NodeRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Node.self) { node in
-            Self.taintErrors(node.spec.taints) + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
+            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status)
+                + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
         }
+        table.onStatus(CoreV1.Node.self) { node, _ in Self.amountErrors(node.status) }
         table.onUpdate(CoreV1.Node.self) { node, old in
             var errors: [FieldError] = []
             if !old.spec.podCIDRs.isEmpty, node.spec.podCIDRs != old.spec.podCIDRs {
@@ -15,11 +17,22 @@ enum NodeRules {
                     .forbidden("spec.podCIDRs", "node updates may not change podCIDR except from \"\" to valid")
                 )
             }
+            if node.spec.externalID != old.spec.externalID {
+                errors.append(.forbidden("spec.externalID", "may not be updated"))
+            }
             if !old.spec.providerID.isEmpty, node.spec.providerID != old.spec.providerID {
                 let detail = "node updates may not change providerID except from \"\" to valid"
                 errors.append(.forbidden("spec.providerID", detail))
             }
             return errors
+        }
+    }
+
+    private static func amountErrors(_ status: CoreV1.NodeStatus) -> [FieldError] {
+        [("capacity", status.capacity), ("allocatable", status.allocatable)].flatMap { field, amounts in
+            amounts.sorted { $0.key < $1.key }.flatMap { name, quantity in
+                QuotaNames.errors(ofAmount: quantity.amount, of: name, FieldPath("status.\(field).\(name)"))
+            }
         }
     }
 

@@ -2,7 +2,6 @@ internal import Wire
 
 /// What must hold of the definitions of custom resources.
 enum DefinitionRules {
-    private static let approval = "api-approved.kubernetes.io"
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(APIExtensionsV1.CustomResourceDefinition.self) { definition in
@@ -29,15 +28,15 @@ enum DefinitionRules {
             errors += Self.names(spec.names, path.child("names"))
             errors += Self.parts(spec) { part, version, place in part.errors(version, place) }.shared
             errors += Self.conversion(spec, path.child("conversion"))
-            if Self.isProtected(spec.group), definition.metadata.annotations[Self.approval]?.isEmpty ?? true {
-                let detail =
-                    "protected groups must have approval annotation \"\(Self.approval)\", see "
-                    + "https://github.com/kubernetes/enhancements/pull/1111"
-                errors.append(.required(FieldPath("metadata.annotations").key(Self.approval), detail))
+            if spec.versions.isEmpty, definition.status.storedVersions.isEmpty {
+                let detail = "must have at least one stored version"
+                errors.append(.invalid("status.storedVersions", .raw("[]string(nil)"), detail))
             }
-            return errors
+            return errors + (APIApproval(definition)?.errors ?? [])
         }
-        table.onCreate(APIExtensionsV1.CustomResourceDefinition.self) { Self.costs($0, from: nil) }
+        table.onCreate(APIExtensionsV1.CustomResourceDefinition.self) { definition in
+            Self.pruningErrors(definition, from: nil) + Self.costs(definition, from: nil)
+        }
         table.onUpdate(APIExtensionsV1.CustomResourceDefinition.self) { definition, old in
             let isEstablished = old.isTrue("Established")
             let pairs = [
@@ -50,18 +49,19 @@ enum DefinitionRules {
             let stored = definition.status.storedVersions.enumerated().filter { !names.contains($0.element) }
             return pairs.filter { $0.3 && $0.1 != $0.2 }.map { .invalid(FieldPath($0.0), $0.1, Check.immutable) }
                 + stored.map { place, name in
-                    let path = FieldPath("status.storedVersions").index(place)
-                    let detail =
-                        "missing from spec.versions; \(name) was previously a storage version, and must "
-                        + "remain in spec.versions until a storage migration ensures no data remains persisted in "
-                        + "\(name) and removes \(name) from status.storedVersions"
-                    return .invalid(path, name, detail)
-                } + Self.costs(definition, from: old)
+                    .invalid(FieldPath("status.storedVersions").index(place), name, "must appear in spec.versions")
+                } + Self.pruningErrors(definition, from: old) + Self.costs(definition, from: old)
         }
     }
 
-    private static func isProtected(_ group: String) -> Bool {
-        ["k8s.io", "kubernetes.io"].contains { group == $0 || group.hasSuffix("." + $0) }
+    private static func pruningErrors(
+        _ definition: APIExtensionsV1.CustomResourceDefinition,
+        from old: APIExtensionsV1.CustomResourceDefinition?
+    ) -> [FieldError] {
+        guard definition.spec.preserveUnknownFields, old?.spec.preserveUnknownFields != true else { return [] }
+        let detail =
+            "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead"
+        return [.invalid("spec.preserveUnknownFields", .bool(true), detail)]
     }
 
     private static func names(
@@ -118,9 +118,8 @@ enum DefinitionRules {
             return errors
         }
         if let config = config?.clientConfig {
-            if (config.url == nil) == (config.service == nil) {
-                errors.append(.required(client, "exactly one of url or service is required"))
-            }
+            let service = config.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
+            errors += WebhookClientRules.errors(url: config.url, service: service, client)
         } else {
             errors.append(.required(client, "required when strategy is set to Webhook"))
         }
@@ -133,7 +132,9 @@ enum DefinitionRules {
         _ path: FieldPath
     ) -> [FieldError] {
         let versions = definition.spec.versions
-        let shown = BadValue.raw("[]apiextensions.CustomResourceDefinitionVersion{}")
+        let shown = BadValue.raw(
+            "[]apiextensions.CustomResourceDefinitionVersion" + (versions.isEmpty ? "(nil)" : "{}")
+        )
         var errors: [FieldError] = []
         let parts = Self.parts(definition.spec) { part, version, place in part.errors(version, place) }
         for (index, version) in versions.enumerated() {

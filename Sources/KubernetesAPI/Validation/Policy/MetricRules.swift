@@ -79,7 +79,7 @@ enum MetricRules {
         let (name, container) = (path.child("name"), path.child("container"))
         var errors =
             source.name.isEmpty
-            ? [.required(name, "must specify a resource name")] : ResourceRules.nameErrors(source.name, name)
+            ? [.required(name, "must specify a resource name")] : QuotaNames.containerErrors(source.name, name)
         errors +=
             source.container.isEmpty
             ? [.required(container, "must specify a container")]

@@ -7,24 +7,25 @@ enum ResourceQuotaRules {
         "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "CrossNamespacePodAffinity",
     ]
     private static let existingOnly =
-        "must be 'Exist' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, "
+        "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, "
         + "ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.ResourceQuota.self) { Self.errors($0.spec, "spec") }
+        table.onStatus(CoreV1.ResourceQuota.self) { quota, _ in
+            Self.errors(quota.status.hard, "status.hard") + Self.errors(quota.status.used, "status.used")
+        }
+    }
+
+    private static func errors(_ amounts: [String: Resource.Quantity], _ path: FieldPath) -> [FieldError] {
+        amounts.sorted { $0.key < $1.key }.flatMap { name, quantity in
+            QuotaNames.quotaErrors(name, path.key(name))
+                + QuotaNames.errors(ofAmount: quantity.amount, of: name, path.key(name))
+        }
     }
 
     private static func errors(_ spec: CoreV1.ResourceQuotaSpec, _ path: FieldPath) -> [FieldError] {
-        var errors: [FieldError] = []
-        for (name, limit) in spec.hard.sorted(by: { $0.key < $1.key }) {
-            let place = path.child("hard").key(name)
-            let amount = limit.amount
-            errors += QuotaNames.quotaErrors(name, place)
-            if amount.sign < 0 { errors.append(.invalid(place, amount.description, Check.nonNegative)) }
-            if QuotaNames.whole.contains(name), Quantity(amount.value) != amount {
-                errors.append(.invalid(place, amount.description, "must be an integer"))
-            }
-        }
+        var errors = Self.errors(spec.hard, path.child("hard"))
         let names = spec.hard.keys.sorted()
         let shown = BadValue.raw(GoSyntax.list(spec.scopes, of: "core.ResourceQuotaScope"))
         for scope in spec.scopes {

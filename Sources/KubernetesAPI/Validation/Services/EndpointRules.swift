@@ -35,8 +35,17 @@ enum EndpointRules {
             }
             return endpoint.addresses.enumerated().flatMap { addressIndex, address in
                 Self.errors(address, type, place.index(addressIndex))
-            }
+            } + Self.nameErrors(endpoint, path.index(index))
         }
+    }
+
+    private static func nameErrors(_ endpoint: DiscoveryV1.Endpoint, _ path: FieldPath) -> [FieldError] {
+        let zones = (endpoint.hints?.forZones ?? []).enumerated().map { index, zone in
+            (value: zone.name, path: path.child("hints.forZones").index(index).child("name"))
+        }
+        return Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
+            + Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
+            + Check.unique(zones) + zones.flatMap { Check.name($0.value, $0.path, NameRules.labelValue) }
     }
 
     private static func errors(_ address: String, _ type: String, _ path: FieldPath) -> [FieldError] {
@@ -58,7 +67,8 @@ enum EndpointRules {
             let name = port.name ?? ""
             var errors = name.isEmpty ? [] : Check.name(name, place.child("name"), NameRules.dnsLabel)
             if !names.insert(name).inserted { errors.append(.duplicate(place.child("name"), .string(name))) }
-            return errors + Check.oneOf(port.protocol ?? "", ["SCTP", "TCP", "UDP"], place.child("protocol"))
+            return errors + Check.oneOf(ifSet: port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+                + Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
         }
     }
 
@@ -69,15 +79,20 @@ enum EndpointRules {
         }
         for (name, addresses) in [("addresses", subset.addresses), ("notReadyAddresses", subset.notReadyAddresses)] {
             for (index, address) in addresses.enumerated() {
-                let place = path.child(name).index(index).child("ip")
-                errors += Check.ipAddress(address.ip, place) + Check.nonSpecialAddress(address.ip, place)
+                let place = path.child(name).index(index)
+                errors += Check.ipAddress(address.ip, place.child("ip"))
+                errors += Check.name(unlessEmpty: address.hostname, place.child("hostname"), NameRules.dnsLabel)
+                errors += Check.name(ifSet: address.nodeName, place.child("nodeName"), NameRules.dnsSubdomain)
+                errors += Check.nonSpecialAddress(address.ip, place.child("ip"))
             }
         }
         for (index, port) in subset.ports.enumerated() {
             let place = path.child("ports").index(index)
             if port.name.isEmpty, subset.ports.count > 1 { errors.append(.required(place.child("name"))) }
+            errors += Check.name(unlessEmpty: port.name, place.child("name"), NameRules.dnsLabel)
             errors += Check.portNumber(port.port, place.child("port"))
             errors += Check.oneOf(port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+            errors += Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
         }
         return errors
     }

@@ -6,6 +6,18 @@ enum IngressRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(NetworkingV1.Ingress.self) { ingress in Self.errors(ingress.spec, "spec") }
+        table.onCreate(NetworkingV1.Ingress.self) { ingress in
+            ingress.spec.tls.enumerated().flatMap { index, tls in
+                Check.name(
+                    unlessEmpty: tls.secretName,
+                    FieldPath("spec.tls[\(index)].secretName"),
+                    NameRules.dnsSubdomain
+                )
+            }
+        }
+        table.onStatus(NetworkingV1.Ingress.self) { ingress, _ in
+            LoadBalancerRules.statusErrors(ingress.status.loadBalancer.ingress.map { ($0.ip, $0.hostname) })
+        }
     }
 
     private static func errors(_ spec: NetworkingV1.IngressSpec, _ path: FieldPath) -> [FieldError] {
@@ -75,7 +87,7 @@ enum IngressRules {
             return [.invalid(path, "", "cannot set both resource and service backends")]
         }
         guard let service = backend.service else {
-            return backend.resource == nil ? [.required(path, "resource or service backend is required")] : []
+            return backend.resource == nil ? [.invalid(path, "", "resource or service backend is required")] : []
         }
         let place = path.child("service")
         if service.name.isEmpty { return [.required(place.child("name"))] }

@@ -68,4 +68,17 @@ enum LoadBalancerRules {
         }
         return errors
     }
+
+    /// Validates `status.loadBalancer.ingress` of a Service or an Ingress.
+    static func statusErrors(_ points: [(ip: String, hostname: String)]) -> [FieldError] {
+        points.enumerated().flatMap { index, point in
+            let path = FieldPath("status.loadBalancer.ingress").index(index)
+            var errors = point.ip.isEmpty ? [] : Check.ipAddress(point.ip, path.child("ip"))
+            errors += Check.name(unlessEmpty: point.hostname, path.child("hostname"), NameRules.dnsSubdomain)
+            if IPAddressText.isAddress(point.hostname) {
+                errors.append(.invalid(path.child("hostname"), point.hostname, "must be a DNS name, not an IP address"))
+            }
+            return errors
+        }
+    }
 }

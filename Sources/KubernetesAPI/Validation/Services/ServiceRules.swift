@@ -6,6 +6,14 @@ enum ServiceRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Service.self) { service in Self.errors(service, "spec") }
+        table.onStatus(CoreV1.Service.self) { service, _ in
+            let points = service.status.loadBalancer.ingress
+            guard service.spec.type == "LoadBalancer" || points.isEmpty else {
+                let detail = "may only be used when `spec.type` is 'LoadBalancer'"
+                return [.forbidden("status.loadBalancer.ingress", detail)]
+            }
+            return LoadBalancerRules.statusErrors(points.map { ($0.ip, $0.hostname) })
+        }
         table.onUpdate(CoreV1.Service.self) { service, old in
             ServiceAddressRules.updateErrors(service.spec, from: old.spec)
                 + LoadBalancerRules.updateErrors(service.spec, from: old.spec)

@@ -2,6 +2,7 @@ internal import Wire
 
 /// What must hold of persistent volumes and the claims on them.
 enum VolumeClaimRules {
+    private static let volumeModes = ["Block", "Filesystem"]
     private static let modes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -10,6 +11,7 @@ enum VolumeClaimRules {
         table.always(CoreV1.PersistentVolume.self) { volume in
             let path: FieldPath = "spec"
             var errors = Self.modeErrors(volume.spec.accessModes, path.child("accessModes"))
+            if volume.spec.accessModes.isEmpty { errors.append(.required(path.child("accessModes"))) }
             if volume.spec.capacity.isEmpty { errors.append(.required(path.child("capacity"))) }
             if volume.spec.capacity["storage"] == nil || volume.spec.capacity.count > 1 {
                 errors.append(.notSupported(path.child("capacity"), Self.names(volume.spec.capacity), ["storage"]))
@@ -21,10 +23,19 @@ enum VolumeClaimRules {
                     affinity.required.map { NodeSelectorRules.errors($0, place) }
                     ?? [.required(place, "must specify required node constraints")]
             }
+            errors += VolumeSourceRules.errors(volume.spec.persistentVolumeSource, path)
+            if volume.spec.persistentVolumeSource.local != nil, volume.spec.nodeAffinity == nil {
+                errors.append(.required(path.child("nodeAffinity"), "Local volume requires node affinity"))
+            }
             let sources = volume.spec.persistentVolumeSource.underlying.setFields.count
             if sources == 0 { errors.append(.required(path, "must specify a volume type")) }
             if sources > 1 { errors.append(.forbidden(path, "may not specify more than 1 volume type")) }
-            return errors
+            errors += Check.name(
+                unlessEmpty: volume.spec.storageClassName,
+                path.child("storageClassName"),
+                NameRules.dnsSubdomain
+            )
+            return errors + Check.oneOf(ifSet: volume.spec.volumeMode, Self.volumeModes, path.child("volumeMode"))
         }
         table.onUpdate(CoreV1.PersistentVolume.self, Self.volumeUpdateErrors)
     }
@@ -53,7 +64,7 @@ enum VolumeClaimRules {
         return errors
     }
 
-    private static func errors(_ spec: CoreV1.PersistentVolumeClaimSpec, _ path: FieldPath) -> [FieldError] {
+    static func errors(_ spec: CoreV1.PersistentVolumeClaimSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         if spec.accessModes.isEmpty {
             errors.append(.required(path.child("accessModes"), "at least 1 access mode is required"))
@@ -63,12 +74,30 @@ enum VolumeClaimRules {
         if spec.resources.requests["storage"] == nil {
             errors.append(.required(path.child("resources").key("storage")))
         } else {
-            errors += Self.amountErrors(spec.resources.requests, path.child("resources").child("requests"))
+            errors += Self.amountErrors(spec.resources.requests, path.child("resources"))
         }
         if let name = spec.storageClassName, !name.isEmpty {
             errors += Check.name(name, path.child("storageClassName"), NameRules.dnsSubdomain)
         }
+        errors += Check.oneOf(ifSet: spec.volumeMode, Self.volumeModes, path.child("volumeMode"))
+        let reference = spec.dataSourceRef.map(VolumeDataSource.local)
+        errors += Self.errors(spec.dataSource, path.child("dataSource"))
+        errors += Self.errors(reference, path.child("dataSourceRef"))
+        if let source = spec.dataSource, let reference, source != reference {
+            errors.append(.invalid(path, .raw("\(path.child("dataSource"))"), "must match dataSourceRef"))
+        }
         return errors
+    }
+
+    private static func errors(_ source: CoreV1.TypedLocalObjectReference?, _ path: FieldPath) -> [FieldError] {
+        guard let source else { return [] }
+        var errors = Check.required(source.name, path.child("name")) + Check.required(source.kind, path.child("kind"))
+        let group = source.apiGroup ?? ""
+        if group.isEmpty, source.kind != "PersistentVolumeClaim" {
+            let detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup"
+            errors.append(.invalid(path, source.kind, detail))
+        }
+        return errors + Check.name(unlessEmpty: group, path.child("apiGroup"), NameRules.dnsSubdomain)
     }
 
     private static func modeErrors(_ modes: [String], _ path: FieldPath) -> [FieldError] {
@@ -81,11 +110,11 @@ enum VolumeClaimRules {
 
     private static func amountErrors(_ amounts: [String: Resource.Quantity], _ path: FieldPath) -> [FieldError] {
         guard let storage = amounts["storage"], storage.amount.sign <= 0 else { return [] }
-        return [.invalid(path.key("storage"), storage.string, "must be greater than zero")]
+        return [.invalid(path.key("storage"), storage.amount.description, "must be greater than zero")]
     }
 
-    private static func names(_ amounts: [String: Resource.Quantity]) -> String {
-        amounts.keys.sorted().joined(separator: ",")
+    private static func names(_ amounts: [String: Resource.Quantity]) -> BadValue {
+        amounts.isEmpty ? .raw("core.ResourceList(nil)") : .string(amounts.keys.sorted().joined(separator: ","))
     }
 
     @Sendable

@@ -6,7 +6,8 @@ enum DaemonSetRules {
         table.always(AppsV1.DaemonSet.self) { set in
             let path: FieldPath = "spec"
             let spec = set.spec
-            return WorkloadRules.selectorErrors(spec.selector, of: "daemonset", path.child("selector"))
+            let errors = spec.selector.map { WorkloadRules.selectorErrors($0, of: "daemonset", path.child("selector")) }
+            return (errors ?? [])
                 + WorkloadRules.templateErrors(spec.template, spec.selector, "DaemonSet", path.child("template"))
                 + Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
                 + Self.errors(spec.updateStrategy, path.child("updateStrategy"))
@@ -25,12 +26,12 @@ enum DaemonSetRules {
         let isUnavailableZero = WorkloadRules.isZero(rolling.maxUnavailable)
         let isSurgeZero = WorkloadRules.isZero(rolling.maxSurge)
         if isUnavailableZero, isSurgeZero {
-            let value = BadValue(rolling.maxUnavailable)
-            errors.append(.invalid(place.child("maxUnavailable"), value, "cannot be 0 when maxSurge is 0"))
+            errors.append(.required(place.child("maxUnavailable"), "cannot be 0 when maxSurge is 0"))
         } else if !isUnavailableZero, !isSurgeZero {
             let value = BadValue(rolling.maxSurge)
             errors.append(.invalid(place.child("maxSurge"), value, "may not be set when maxUnavailable is non-zero"))
         }
         return errors + Check.notMoreThanAll(rolling.maxUnavailable, place.child("maxUnavailable"))
+            + Check.notMoreThanAll(rolling.maxSurge, place.child("maxSurge"))
     }
 }

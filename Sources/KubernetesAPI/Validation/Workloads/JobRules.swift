@@ -8,20 +8,17 @@ enum JobRules {
         table.always(BatchV1.Job.self) { job in
             let path: FieldPath = "spec"
             var errors = Self.errors(job.spec, path)
-            guard let selector = job.spec.selector else { return errors + [.required(path.child("selector"))] }
-            errors += Check.selector(selector, path.child("selector"))
-            let labels = job.spec.template.metadata.labels
-            if let query = try? LabelSelector(selector), !query.matches(labels) {
-                let place = path.child("template.metadata.labels")
-                errors.append(.invalid(place, .raw(GoSyntax.map(labels)), Self.noMatch))
-            }
-            return errors
+            if job.spec.selector == nil { errors.append(.required(path.child("selector"))) }
+            return errors + Check.selector(job.spec.selector, path.child("selector"))
+                + WorkloadRules.mismatchErrors(
+                    of: job.spec.template,
+                    selector: job.spec.selector,
+                    path.child("template")
+                )
         }
         table.onCreate(BatchV1.Job.self) { job in JobSelector.errors(job) + Self.hostnameErrors(job) }
         table.onUpdate(BatchV1.Job.self) { job, old in Self.updateErrors(job.spec, from: old) }
     }
-
-    private static let noMatch = "`selector` does not match template `labels`"
 
     /// What does not look at the selector, which the server makes up for jobs.
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {

@@ -31,6 +31,11 @@ enum StatefulSetRules {
             )
         }
         errors += Self.errors(spec.updateStrategy, path.child("updateStrategy"))
+        let retention = spec.persistentVolumeClaimRetentionPolicy
+        for (field, policy) in [("whenDeleted", retention?.whenDeleted), ("whenScaled", retention?.whenScaled)] {
+            let place = path.child("persistentVolumeClaimRetentionPolicy").child(field)
+            errors += Check.oneOf(ifSet: policy, ["Retain", "Delete"], place)
+        }
         errors += Check.nonNegative(spec.replicas, path.child("replicas"))
         errors += Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
         errors += Check.nonNegative(spec.ordinals?.start, path.child("ordinals.start"))

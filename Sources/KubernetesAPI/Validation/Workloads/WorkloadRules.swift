@@ -11,6 +11,10 @@ enum WorkloadRules {
                 + Self.selectorErrors(set.spec.selector, of: "deployment", path.child("selector"))
                 + Self.templateErrors(set.spec.template, set.spec.selector, "ReplicaSet", path.child("template"))
         }
+        table.always(AppsV1.ControllerRevision.self) { revision in
+            (revision.data.raw.isEmpty ? [.required("data", "data is mandatory")] : [])
+                + Check.nonNegative(revision.revision, "revision")
+        }
         table.always(CoreV1.ReplicationController.self) { controller in
             let path: FieldPath = "spec"
             let spec = controller.spec
@@ -90,6 +94,16 @@ enum WorkloadRules {
         return errors
     }
 
+    /// A selector must match the labels of its template; one that is missing matches nothing.
+    static func mismatchErrors(of template: CoreV1.PodTemplateSpec, selector: MetaV1.LabelSelector?, _ path: FieldPath)
+        -> [FieldError]
+    {
+        let labels = template.metadata.labels
+        if let selector, (try? LabelSelector(selector))?.matches(labels) != false { return [] }
+        let detail = "`selector` does not match template `labels`"
+        return [.invalid(path.child("metadata.labels"), .raw(GoSyntax.map(labels)), detail)]
+    }
+
     /// A template whose pods the selector finds, and which run until they are deleted.
     static func templateErrors(
         _ template: CoreV1.PodTemplateSpec,
@@ -97,13 +111,7 @@ enum WorkloadRules {
         _ kind: String,
         _ path: FieldPath
     ) -> [FieldError] {
-        var errors: [FieldError] = []
-        let labels = template.metadata.labels
-        if let selector, !selector.underlying.isEmpty, let query = try? LabelSelector(selector), !query.matches(labels)
-        {
-            let place = path.child("metadata").child("labels")
-            errors.append(.invalid(place, .raw(GoSyntax.map(labels)), "`selector` does not match template `labels`"))
-        }
+        var errors = Self.mismatchErrors(of: template, selector: selector, path)
         // The volumes of a stateful set's pods come from its claims too, so its pods are judged when they are made.
         errors += kind == "StatefulSet" ? PodRules.metadataErrors(template, path) : PodRules.errors(template, path)
         if template.spec.restartPolicy != "Always" {
@@ -119,12 +127,13 @@ enum WorkloadRules {
 }
 
 extension BadValue {
-    /// A count as a number, a percentage as a text.
+    /// A count or a percentage, as Go prints it.
     init(_ value: IntStr.IntOrString?) {
         guard let value else {
             self = .null
             return
         }
-        self = value.isString ? .string(value.strVal) : .integer(value.intVal)
+        let fields = "Type:\(value.isString ? 1 : 0), IntVal:\(value.intVal), StrVal:\(GoSyntax.quoted(value.strVal))"
+        self = .raw("intstr.IntOrString{\(fields)}")
     }
 }

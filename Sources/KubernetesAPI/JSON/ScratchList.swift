@@ -1,0 +1,61 @@
+/// A growing list of plain values with one owner. Where millions of short pieces are appended, the check of `Array`
+/// that nobody shares its storage costs more than the pieces.
+struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
+    private var storage: UnsafeMutablePointer<Element>
+    private var capacity: Int
+    private(set) var count = 0
+
+    init(capacity: Int) {
+        self.storage = .allocate(capacity: capacity)
+        self.capacity = capacity
+    }
+
+    deinit { self.storage.deallocate() }
+
+    subscript(index: Int) -> Element {
+        get { self.storage[self.checked(index)] }
+        set { self.storage[self.checked(index)] = newValue }
+    }
+
+    /// The elements, until the list changes.
+    var elements: UnsafeBufferPointer<Element> { UnsafeBufferPointer(start: self.storage, count: self.count) }
+
+    @inline(__always)
+    mutating func append(_ element: Element, count: Int = 1) {
+        self.extend(by: count).initialize(repeating: element, count: count)
+    }
+
+    @inline(__always)
+    mutating func append(contentsOf elements: UnsafeBufferPointer<Element>) {
+        guard let start = elements.baseAddress else { return }
+        self.extend(by: elements.count).initialize(from: start, count: elements.count)
+    }
+
+    mutating func append(contentsOf elements: [Element]) {
+        elements.withUnsafeBufferPointer { self.append(contentsOf: $0) }
+    }
+
+    /// Keeps the first elements, and all the room.
+    mutating func truncate(to count: Int) { self.count = min(max(0, count), self.count) }
+
+    @inline(__always)
+    private func checked(_ index: Int) -> Int {
+        precondition(index >= 0 && index < self.count, "the index lies in the list")
+        return index
+    }
+
+    @inline(__always)
+    private mutating func extend(by count: Int) -> UnsafeMutablePointer<Element> {
+        if self.count + count > self.capacity { self.grow(to: 2 * (self.count + count)) }
+        defer { self.count += count }
+        return self.storage + self.count
+    }
+
+    @inline(never)
+    private mutating func grow(to capacity: Int) {
+        let larger = UnsafeMutablePointer<Element>.allocate(capacity: capacity)
+        larger.initialize(from: self.storage, count: self.count)
+        self.storage.deallocate()
+        (self.storage, self.capacity) = (larger, capacity)
+    }
+}
