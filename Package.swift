@@ -256,8 +256,9 @@ let package = Package(
             "APIServerTests",
             [
                 "Core", "APIServer", "TestSupport", "KubernetesAPI", "Wire", "Store", "Transport", "Streams",
-                "Identity", "RPC", crypto, x509,
-            ]
+                "Identity", "RPC", "KubernetesClient", crypto, x509,
+            ],
+            resources: [.copy("Parity/Transcripts")]
         ),
         tests("SchedulerTests", ["Core", "Wire", "Scheduler", "TestSupport", "KubernetesAPI", "KubernetesClient"]),
         tests(

@@ -1,0 +1,61 @@
+import APIServer
+import Foundation
+import Identity
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Transport
+
+/// Holds our answers against those that kube-apiserver 1.32 gave to the same requests (`Transcripts/README.md`).
+struct ParityTests {
+    /// The kubeconfig of a fresh kube-apiserver, whose answers are to be recorded first.
+    private static let original = ProcessInfo.processInfo.environment["MARTLET_RECORD_FROM"]
+
+    @Test(arguments: [
+        "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "watches",
+    ])
+    func answersAreTheOriginals(name: String) async throws {
+        var transcript = try Transcript(name)
+        if let original = Self.original { try await Self.record(&transcript, from: original) }
+        let key = try await ServiceAccountKey()
+        try await TestServer.run {
+            $0.serviceAccountKey = key
+        } _: { [transcript] server in
+            var client = try TranscriptClient(client: server.admin)
+            for exchange in transcript.exchanges {
+                let ours = try await client.answer(to: exchange.request)
+                guard let deviation = exchange.deviation else {
+                    let differences = Self.differences(ours, from: exchange.answer)
+                    #expect(differences.isEmpty, "\(exchange.request)")
+                    continue
+                }
+                #expect(ours["code"]?.integer == Int64(deviation.prefix(3)), "\(exchange.request)")
+                #expect(ours != exchange.answer, "no deviation any more: \(exchange.request)")
+            }
+        }
+    }
+
+    private static func record(_ transcript: inout Transcript, from kubeconfig: String) async throws {
+        let server = try ClientConfiguration(try Kubeconfig(path: kubeconfig).connection(), userAgent: "")
+        guard case .tcp("127.0.0.1", let port) = server.endpoint, let tls = server.tls else {
+            throw TestFailure("\(kubeconfig) must name https://127.0.0.1")
+        }
+        var client = try TranscriptClient(client: try TestServer.client(port, tls))
+        for index in transcript.exchanges.indices {
+            transcript.exchanges[index].answer = try await client.answer(to: transcript.exchanges[index].request)
+        }
+        await client.client.shutdown()
+        try transcript.write()
+    }
+
+    private static func differences(_ ours: JSONValue?, from theirs: JSONValue?, at path: String = "") -> [String] {
+        switch (ours, theirs) {
+        case _ where ours == theirs: []
+        case (.object(let ours), .object(let theirs)):
+            Set(ours.keys + theirs.keys).flatMap { Self.differences(ours[$0], from: theirs[$0], at: "\(path).\($0)") }
+        case (.array(let ours), .array(let theirs)) where ours.count == theirs.count:
+            ours.indices.flatMap { Self.differences(ours[$0], from: theirs[$0], at: "\(path)[\($0)]") }
+        default: ["\(path): \(ours?.text ?? "nothing") instead of \(theirs?.text ?? "nothing")"]
+        }
+    }
+}
