@@ -6,6 +6,8 @@ import Testing
 import Transport
 import Wire
 
+@testable import APIServer
+
 /// Lists that are too long to be in memory at once.
 struct LongListTests {
     private static let path = "/api/v1/namespaces/default/configmaps"
@@ -65,6 +67,9 @@ struct LongListTests {
             let token = try #require(page["metadata.continue"]?.string)
             let rest = try await server.send("GET", Self.path + "?limit=100&continue=" + token)
             #expect(rest["items"]?.array?.count == 50)
+            let pretty = try await server.send("GET", Self.path + "?pretty=true" + exact)
+            #expect(pretty.headers.first("content-length") == nil, "curl's lists are streamed, too")
+            #expect(pretty.bytes == JSONIndenter.indent(try await server.send("GET", Self.path + "?" + exact).bytes))
             let packed = try await server.send("GET", Self.path, headers: ["accept-encoding": "gzip"])
             #expect(packed.headers.first("content-encoding") == "gzip")
             #expect(try packed.unpacked() == long.bytes)

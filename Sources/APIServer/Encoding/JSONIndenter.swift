@@ -1,49 +1,57 @@
 /// Lays compact JSON out for people, two spaces a level, as Go's `json.Indent` does.
-enum JSONIndenter {
+struct JSONIndenter {
+    private var depth = 0
+    private var isInString = false
+    private var isEscaped = false
+    private var previous: UInt8 = 0
+
+    /// Indents a whole document.
     static func indent(_ json: [UInt8]) -> [UInt8] {
+        var indenter = JSONIndenter()
+        return indenter.indent(piece: json)
+    }
+
+    /// Indents the next piece of a document, wherever it was cut.
+    mutating func indent(piece json: [UInt8]) -> [UInt8] {
         var out: [UInt8] = []
         out.reserveCapacity(json.count * 2)
-        var depth = 0
-        var isInString = false
-        var isEscaped = false
-        var previous: UInt8 = 0
         for byte in json {
-            if isInString {
+            if self.isInString {
                 out.append(byte)
-                if isEscaped {
-                    isEscaped = false
+                if self.isEscaped {
+                    self.isEscaped = false
                 } else if byte == UInt8(ascii: "\\") {
-                    isEscaped = true
+                    self.isEscaped = true
                 } else if byte == UInt8(ascii: "\"") {
-                    isInString = false
+                    self.isInString = false
                 }
-                previous = byte
+                self.previous = byte
                 continue
             }
-            let wasOpening = previous == UInt8(ascii: "{") || previous == UInt8(ascii: "[")
+            let wasOpening = self.previous == UInt8(ascii: "{") || self.previous == UInt8(ascii: "[")
             switch byte {
             case UInt8(ascii: "}"), UInt8(ascii: "]"):
-                depth -= 1
-                if !wasOpening { Self.newline(&out, depth) }
+                self.depth -= 1
+                if !wasOpening { Self.newline(&out, self.depth) }
                 out.append(byte)
             case UInt8(ascii: ","):
                 out.append(byte)
-                Self.newline(&out, depth)
+                Self.newline(&out, self.depth)
             case UInt8(ascii: ":"):
                 out.append(byte)
                 out.append(UInt8(ascii: " "))
             case UInt8(ascii: "{"), UInt8(ascii: "["):
-                if wasOpening { Self.newline(&out, depth) }
+                if wasOpening { Self.newline(&out, self.depth) }
                 out.append(byte)
-                depth += 1
+                self.depth += 1
             case UInt8(ascii: " "), UInt8(ascii: "\n"), UInt8(ascii: "\t"), UInt8(ascii: "\r"):
                 continue
             default:
-                if wasOpening { Self.newline(&out, depth) }
-                if byte == UInt8(ascii: "\"") { isInString = true }
+                if wasOpening { Self.newline(&out, self.depth) }
+                if byte == UInt8(ascii: "\"") { self.isInString = true }
                 out.append(byte)
             }
-            previous = byte
+            self.previous = byte
         }
         return out
     }

@@ -16,6 +16,7 @@ struct ListPieces: ResponsePieces {
     private var values: [StoredValue]
     private var stage = Stage.head
     private var hasItems = false
+    private var indenter = JSONIndenter()
 
     /// - Parameters:
     ///   - values: the first objects, which the reader has read.
@@ -93,6 +94,12 @@ struct ListPieces: ResponsePieces {
     }
 
     mutating func next() async throws -> ByteBuffer? {
+        guard let piece = try await self.nextCompact() else { return nil }
+        guard self.encoder.writer.isIndented else { return piece }
+        return ByteBuffer(bytes: self.indenter.indent(piece: Array(buffer: piece)))
+    }
+
+    private mutating func nextCompact() async throws -> ByteBuffer? {
         switch self.stage {
         case .head:
             self.stage = .items

@@ -22,8 +22,11 @@ struct ListWriter: Sendable {
     /// A protobuf list says its length before all else.
     var startsWithLength: Bool { self.representation.encoding == .protobuf }
 
-    /// YAML and indented JSON are made of the whole text.
-    var needsWhole: Bool { self.representation.encoding == .yaml || self.representation.isPretty }
+    /// YAML is made of the whole text.
+    var needsWhole: Bool { self.representation.encoding == .yaml }
+
+    /// True for pretty JSON, which curl and browsers get.
+    var isIndented: Bool { self.representation.encoding == .json && self.representation.isPretty }
 
     /// - Parameter itemBytes: the length of all items, where the list starts with its length.
     func frame(_ metadata: MetaV1.ListMeta, itemBytes: Int) -> Frame {
@@ -86,7 +89,7 @@ struct ListWriter: Sendable {
         buffer.writeBytes(frame.head)
         buffer.write(items, frame)
         buffer.writeBytes(frame.tail)
-        guard self.needsWhole else { return buffer }
+        guard self.needsWhole || self.isIndented else { return buffer }
         return ByteBuffer(bytes: MessageBytes.finish(Array(buffer.readableBytesView), self.representation))
     }
 }
