@@ -86,6 +86,11 @@ struct ConnectAdmissionTests {
                 // What is let through goes on: there is no such pod.
                 #expect(try await server.send("POST", Self.exec + "?command=ls").status == 404)
                 #expect(try await server.send("GET", "/api/v1/nodes/n/proxy/a/b?c=d").status == 404)
+                // Metrics and the audit log have the status that the kubelet sent.
+                try await eventually {
+                    try await server.send("GET", "/metrics").text.split(separator: "\n")
+                        .contains { $0.contains(#"code="404""#) && $0.contains(#"subresource="proxy""#) }
+                }
                 let proxied = asked.withLock { $0 }
                 #expect(
                     proxied?["object"] == ["kind": "NodeProxyOptions", "apiVersion": "v1", "path": "/a/b"]

@@ -49,11 +49,11 @@ struct AggregatedEndpoint: Sendable {
         to peer: RemoteServers.Peer,
         of user: User,
         auditID: String
-    ) async throws {
+    ) async throws -> Int {
         do {
             let isUpgrade = UpgradeProxy.upgrade(request.head.headers) != nil
             let client = try await self.servers.servers.client(peer, use: isUpgrade ? .upgraded : .proxied)
-            try await UpgradeProxy.forward(
+            return try await UpgradeProxy.forward(
                 request,
                 response,
                 to: client,
@@ -67,10 +67,11 @@ struct AggregatedEndpoint: Sendable {
             )
         } catch let error as TransportError {
             let answer = Self.unavailable("error trying to reach service: \(error)")
-            guard case .whole(let bytes) = answer.body else { return }
+            guard case .whole(let bytes) = answer.body else { throw error }
             var headers = answer.headers
             headers.set("content-length", String(bytes.readableBytes))
             try await response.respond(status: answer.status, headers: headers, body: bytes)
+            return answer.status
         }
     }
 

@@ -10,7 +10,8 @@ struct APIResponse: Sendable {
         /// Written piece by piece once the head is out.
         case stream(StreamContent, @Sendable (any ResponseStream) async throws -> Void)
         /// The whole exchange is in another's hands, head included. Throws only before anything was answered.
-        case forwarded(@Sendable (HTTPServerRequest, HTTPResponseWriter) async throws -> Void)
+        /// Returns the status code that was sent.
+        case forwarded(@Sendable (HTTPServerRequest, HTTPResponseWriter) async throws -> Int)
     }
 
     /// What the pieces of a stream are.

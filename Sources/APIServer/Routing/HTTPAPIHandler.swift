@@ -32,7 +32,13 @@ struct HTTPAPIHandler: HTTPHandler {
         var sent = answer
         do {
             if case .forwarded(let forward) = answer.body {
-                if let failure = try await self.send(forward, apiRequest, request, response) { sent = failure }
+                do {
+                    sent.status = try await forward(request, response)
+                } catch {
+                    // The other server could not even begin to answer.
+                    sent = StatusResponse.make(error, for: apiRequest)
+                    try await self.send(sent, apiRequest, response)
+                }
             } else {
                 try await self.send(answer, apiRequest, response)
                 try await response.waitUntilTaken()
@@ -143,20 +149,4 @@ struct HTTPAPIHandler: HTTPHandler {
         try await response.finish()
     }
 
-    /// Hands the exchange to another server; when that cannot even begin to answer, this one says why and returns what.
-    private func send(
-        _ forward: @Sendable (HTTPServerRequest, HTTPResponseWriter) async throws -> Void,
-        _ apiRequest: APIRequest,
-        _ request: HTTPServerRequest,
-        _ response: HTTPResponseWriter
-    ) async throws -> APIResponse? {
-        do {
-            try await forward(request, response)
-            return nil
-        } catch {
-            let failure = StatusResponse.make(error, for: apiRequest)
-            try await self.send(failure, apiRequest, response)
-            return failure
-        }
-    }
 }

@@ -91,7 +91,10 @@ extension APIResponse {
         }
         var response = self
         response.status = 101
-        response.body = .forwarded { try await WebSocketStream.answer($0, $1, content, write) }
+        response.body = .forwarded {
+            try await WebSocketStream.answer($0, $1, content, write)
+            return 101
+        }
         return response
     }
 }

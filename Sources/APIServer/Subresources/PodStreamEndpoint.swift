@@ -35,7 +35,7 @@ struct PodStreamEndpoint: Sendable {
                     throw StatusError.badRequest("Upgrade request required")
                 }
                 do {
-                    try await UpgradeProxy.forward(
+                    return try await UpgradeProxy.forward(
                         request,
                         response,
                         to: client,

@@ -101,23 +101,22 @@ struct ProxyEndpoint: Sendable {
         _ request: HTTPServerRequest,
         _ response: HTTPResponseWriter,
         to location: Location
-    ) async throws {
+    ) async throws -> Int {
         let path = ProxyPath(request.head.path)
         if path.isBare, ["GET", "HEAD"].contains(request.head.method) {
             try await response.respond(status: 301, headers: ["location": path.withSlash])
-            return
+            return 301
         }
         let isUpgrade = UpgradeProxy.upgrade(request.head.headers) != nil
-        let own = try location.kubeletName == nil ? self.client(location) : nil
-        let client =
-            try own
-            ?? location.kubeletName.map {
-                try self.kubelets.client(at: location.endpoint, name: $0, upgrades: isUpgrade)
-            }
-        guard let client else { return }
+        let kubelet = try location.kubeletName.map {
+            try self.kubelets.client(at: location.endpoint, name: $0, upgrades: isUpgrade)
+        }
+        let client = try kubelet ?? self.client(location)
+        let own = kubelet == nil ? client : nil
+
         let hosts = ["\(location.endpoint)", request.head.authority]
         do {
-            try await UpgradeProxy.forward(
+            let status = try await UpgradeProxy.forward(
                 request,
                 response,
                 to: client,
@@ -143,6 +142,7 @@ struct ProxyEndpoint: Sendable {
                 }
             )
             await own?.shutdown()
+            return status
         } catch {
             await own?.shutdown()
             guard let error = error as? TransportError else { throw error }
