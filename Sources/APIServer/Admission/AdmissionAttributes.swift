@@ -87,6 +87,7 @@ struct AdmissionAttributes: Sendable {
     }
 
     func forbidden(_ cause: String) -> StatusError {
-        .forbidden(self.call.groupResource, self.name, cause)
+        let isUnnamed = self.name.isEmpty && !self.isOnPart
+        return .forbidden(self.call.groupResource, isUnnamed ? self.object.objectMeta.generateName : self.name, cause)
     }
 }

@@ -4,13 +4,23 @@ struct AdmissionChain: Sendable {
     /// What makes objects complete once no other step will change them any more.
     var system: [any AdmissionStep] = []
 
-    /// All that may change the object. Where a webhook has changed it, the steps see it once more: what it brought in
-    /// is held to the same rules, and the webhooks that want that are asked again.
+    /// Both phases that may change the object.
     func admit(_ attributes: inout AdmissionAttributes) async throws {
+        try await self.mutate(&attributes)
+        try await self.complete(&attributes)
+    }
+
+    /// Mutating admission. Where a webhook has changed the object, the steps see it once more: what it brought in is
+    /// held to the same rules, and the webhooks that want that are asked again.
+    func mutate(_ attributes: inout AdmissionAttributes) async throws {
         for step in self.steps where step.sees(attributes) { try await step.admit(&attributes) }
         if attributes.reinvocation.begin() {
             for step in self.steps where step.sees(attributes) { try await step.admit(&attributes) }
         }
+    }
+
+    /// Fills in the server's own fields. A new object has its name and UID by now.
+    func complete(_ attributes: inout AdmissionAttributes) async throws {
         for step in self.system where step.sees(attributes) { try await step.admit(&attributes) }
     }
 

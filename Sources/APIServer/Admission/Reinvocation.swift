@@ -7,7 +7,8 @@ internal import Wire
 struct Reinvocation: Sendable {
     /// The steps run for the second time.
     private(set) var isAgain = false
-    private var isNeeded = false
+    /// True once a webhook has changed the object.
+    private(set) var hasMutated = false
     private var asked: Set<WebhookHook> = []
     private var due: Set<WebhookHook> = []
     /// The object as the webhooks left it.
@@ -15,7 +16,7 @@ struct Reinvocation: Sendable {
 
     /// Whether there is to be a second time, which begins.
     mutating func begin() -> Bool {
-        guard self.isNeeded, !self.isAgain else { return false }
+        guard self.hasMutated, !self.isAgain else { return false }
         self.isAgain = true
         return true
     }
@@ -30,7 +31,7 @@ struct Reinvocation: Sendable {
     mutating func wasAsked(_ hook: WebhookHook, hasChanged: Bool) {
         if hasChanged {
             self.requireAll()
-            self.isNeeded = true
+            self.hasMutated = true
         }
         if hook.isReinvoked { self.asked.insert(hook) }
     }

@@ -30,44 +30,47 @@ extension ResourceService {
     /// Creates a complete object, in the version it was sent in.
     func store(_ sent: Message, _ call: ResourceCall) async throws -> Message {
         var object = VersionConversion.convert(sent, to: call.storedSchema)
-        let isDryRun = call.isDryRun()
-        guard object.objectMeta.name.isEmpty, !object.objectMeta.generateName.isEmpty else {
-            return try await self.createOnce(object, call, isDryRun: isDryRun)
-        }
-        for attempt in 1... {
-            object.objectMeta.name = Self.generatedName(object.objectMeta.generateName, self.makeNameSuffix())
+        object.objectMeta.uid = ""
+        object.objectMeta.creationTimestamp = MetaV1.ObjectMeta().creationTimestamp
+        // As in Kubernetes, mutating admission comes before the name, the UID and all that follows from them.
+        var attributes = AdmissionAttributes(operation: .create, call: call, object: object, isDryRun: call.isDryRun())
+        try await self.admission.mutate(&attributes)
+        try call.placeInNamespace(&attributes.object)
+        let prefix = attributes.object.objectMeta.generateName
+        guard attributes.name.isEmpty, !prefix.isEmpty else { return try await self.createOnce(attributes) }
+        for _ in 1...Self.generatedNamesMax {
+            attributes.object.objectMeta.name = Self.generatedName(prefix, self.makeNameSuffix())
             do {
-                return try await self.createOnce(object, call, isDryRun: isDryRun)
+                return try await self.createOnce(attributes)
             } catch let error as StatusError where error.reason == .alreadyExists {
-                guard attempt < Self.generatedNamesMax else {
-                    throw StatusError.generateNameConflict(call.groupResource, object.objectMeta.name)
-                }
+                continue
             }
         }
-        throw StatusError.internalError("no name was generated")
+        throw StatusError.generateNameConflict(call.groupResource, attributes.name)
     }
 
-    private func createOnce(_ sent: Message, _ call: ResourceCall, isDryRun: Bool) async throws -> Message {
-        var attributes = AdmissionAttributes(operation: .create, call: call, object: sent, isDryRun: isDryRun)
+    private func createOnce(_ mutated: AdmissionAttributes) async throws -> Message {
+        var attributes = mutated
+        let call = attributes.call
         attributes.object.objectMeta.resourceVersion = ""
-        self.stampCreation(&attributes.object.objectMeta, call)
+        self.stampCreation(&attributes.object.objectMeta)
         let strategy = call.codec.definition.strategy
         ObjectRules.reset(&attributes.object, from: nil, call.codec.definition, subresource: "")
         if let generation = strategy.initialGeneration { attributes.object.objectMeta.generation = generation }
         ObjectPreparation.create(&attributes.object, self.features)
         do {
-            try await self.admission.admit(&attributes)
+            try await self.admission.complete(&attributes)
             try ObjectRules.validateCreate(attributes.object, call)
             attributes.warnOfObject()
             try await self.admission.validate(&attributes)
-            return try await self.objects(of: call).create(attributes.object, isDryRun: isDryRun)
+            return try await self.objects(of: call).create(attributes.object, isDryRun: attributes.isDryRun)
         } catch {
             await self.admission.undo(attributes)
             throw error
         }
     }
 
-    private func stampCreation(_ meta: inout MetaV1.ObjectMeta, _ call: ResourceCall) {
+    private func stampCreation(_ meta: inout MetaV1.ObjectMeta) {
         meta.uid = self.makeUID()
         meta.creationTimestamp = MetaV1.Time(self.clock.now())
         Self.clearSystemFields(&meta)

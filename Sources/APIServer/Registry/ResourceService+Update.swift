@@ -107,14 +107,15 @@ extension ResourceService {
     ) async throws -> ObjectStore.Change {
         try Self.checkPreconditions(sent.objectMeta, old.objectMeta, call)
         var attributes = AdmissionAttributes(operation: .update, call: call, object: sent, old: old, isDryRun: isDryRun)
-        ObjectRules.reset(&attributes.object, from: old, call.codec.definition, subresource: call.subresource)
-        Self.keepSystemFields(&attributes.object, old)
-        ObjectPreparation.update(&attributes.object, from: old, subresource: call.subresource, self.features)
+        self.prepareForUpdate(&attributes.object, from: old, in: call)
         Self.keepTimes(&attributes.object, old)
         // Admission sees a client's update that changes nothing, too; the server's own come every few seconds.
         if call.user == Self.user, attributes.object == old, old.objectMeta.deletionTimestamp == nil { return .none }
         defer { attempt = attributes }
-        try await admission.admit(&attributes)
+        try await admission.mutate(&attributes)
+        // A webhook may write no more than the client: no status through the object, no spec through its status.
+        if attributes.reinvocation.hasMutated { self.prepareForUpdate(&attributes.object, from: old, in: call) }
+        try await admission.complete(&attributes)
         if call.subresource != "status",
             ObjectRules.bumpsGeneration(attributes.object, from: old, call.codec.definition)
         {
@@ -126,6 +127,12 @@ extension ResourceService {
         if Self.isReadyToGo(attributes.object) { return .delete }
         Self.keepTimes(&attributes.object, old)
         return .write(attributes.object)
+    }
+
+    private func prepareForUpdate(_ object: inout Message, from old: Message, in call: ResourceCall) {
+        ObjectRules.reset(&object, from: old, call.codec.definition, subresource: call.subresource)
+        Self.keepSystemFields(&object, old)
+        ObjectPreparation.update(&object, from: old, subresource: call.subresource, self.features)
     }
 
     /// A write that changes nothing but the times of managed fields changes nothing: values may be written otherwise

@@ -9,6 +9,8 @@ package enum ObjectPreparation {
         DisabledFeatures.drop(from: &object, unlessIn: nil, gates)
         switch object.schema {
         case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, &object, JobSelector.generate)
+        // The label with its name is a default, and a generated name came after those.
+        case CoreV1.Namespace.schema: Defaults.apply(to: &object)
         case AppsV1.DaemonSet.schema:
             Self.edit(AppsV1.DaemonSet.self, &object) {
                 TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
