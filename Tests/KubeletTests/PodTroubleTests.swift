@@ -84,6 +84,24 @@ struct PodTroubleTests {
         #expect(pod.container("a")?.state.waiting?.message == text)
     }
 
+    @Test(arguments: [("IfNotPresent", true), ("Never", true), ("Always", false)])
+    func imageThatIsImportedDuringTheBackOff(policy: String, isUsed: Bool) {
+        var desired = makePod("a", image: "late")
+        desired.spec.containers[0].imagePullPolicy = policy
+        var pod = SimulatedPod.withBrokenImage(desired, "late", "no such image")
+        // The sixth attempt fails after 310 s, and the seventh is due five minutes later.
+        pod.advance(by: .seconds(315))
+        let (log, statuses) = (pod.log, pod.statuses)
+        pod.advance(by: .seconds(60))
+        #expect(pod.log == log)
+        #expect(pod.statuses == statuses)
+        let steps = pod.steps
+        pod.images.insert("late")
+        pod.advance(by: .seconds(10))
+        #expect(pod.steps == steps + (isUsed ? ["start a#0"] : []))
+        #expect(pod.status.phase == (isUsed ? "Running" : "Pending"))
+    }
+
     @Test func imageWithABadName() {
         let pod = SimulatedPod(makePod("a", image: "Bad Name"))
         #expect(pod.container("a")?.state.waiting?.reason == "InvalidImageName")

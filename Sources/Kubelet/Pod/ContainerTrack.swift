@@ -16,9 +16,16 @@ struct ContainerTrack: Hashable, Sendable {
         case volume
     }
 
+    /// The look for an image that may have come by another way while its pull backs off.
+    enum ImageRecheck: Hashable, Sendable {
+        case none, running
+        case due(Instant)
+    }
+
     var role: Role
     var image = ImageProgress.unknown
     var imageBackOff = BackOff.kubernetes
+    var imageRecheck = ImageRecheck.none
     var crashBackOff = BackOff.kubernetes
     /// The exited container whose back-off was announced, so that it is announced once.
     var announcedCrash: String?

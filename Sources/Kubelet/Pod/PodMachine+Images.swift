@@ -11,11 +11,15 @@ extension PodMachine {
         _ actions: inout [PodAction]
     ) -> String? {
         let name = container.name
-        guard let track = self.tracks[name] else { return nil }
+        guard let track = self.tracks[name], track.imageRecheck != .running else { return nil }
         switch track.image {
         case .present(let reference): return reference
         case .inspecting, .pulling: return nil
-        case .failed(_, _, let retryAt) where retryAt > now: return nil
+        case .failed(_, _, let retryAt) where retryAt > now:
+            guard case .due(let due) = track.imageRecheck, due <= now else { return nil }
+            self.tracks[name]?.imageRecheck = .running
+            actions.append(.inspectImage(container: name))
+            return nil
         case .unknown, .failed:
             if let problem = ImageName.problem(with: container.image) {
                 self.failImage(name, WaitingReason("InvalidImageName", problem), event: "InspectFailed", now, &actions)
@@ -35,6 +39,11 @@ extension PodMachine {
     ) {
         guard let container = self.container(name), let track = self.tracks[name] else { return }
         let path = track.fieldPath(name)
+        self.tracks[name]?.imageRecheck = .none
+        if track.imageRecheck == .running, (try? result.get()) == nil {
+            self.tracks[name]?.imageRecheck = .due(now + Self.imageRecheckInterval)
+            return
+        }
         let found: PulledImage?
         switch result {
         case .success(let image): found = image
@@ -94,6 +103,8 @@ extension PodMachine {
         track.imageBackOff.advance(failure: now, now: now)
         let retryAt = track.imageBackOff.retry(after: now) ?? now
         track.image = .failed(reason, at: now, retryAt: retryAt)
+        let mayAppear = self.container(name)?.imagePullPolicy != "Always" && reason.reason != "InvalidImageName"
+        track.imageRecheck = mayAppear ? .due(now + Self.imageRecheckInterval) : .none
         self.tracks[name] = track
         if event != "Failed" { actions.append(.event(.warning(event, reason.message, fieldPath: path))) }
         actions.append(.event(.warning("Failed", "Error: \(reason.reason)", fieldPath: path)))
@@ -113,6 +124,9 @@ extension PodMachine {
             actions.append(.event(.warning("Failed", "Error: ImagePullBackOff", fieldPath: path)))
         }
     }
+
+    /// Only pulls back off: an image that is imported meanwhile is found within this time.
+    private static let imageRecheckInterval = Duration.seconds(10)
 
     /// How long `ErrImagePull` is shown before it becomes `ImagePullBackOff`.
     static var pullErrorShown: Duration { .seconds(2) }

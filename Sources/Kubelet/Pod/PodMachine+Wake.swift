@@ -12,6 +12,7 @@ extension PodMachine {
                 moments += [track.retryAt, track.probes?.nextRun]
                 if case .failed(let reason, let at, let retryAt) = track.image {
                     moments.append(retryAt)
+                    if case .due(let due) = track.imageRecheck { moments.append(due) }
                     if reason.reason == "ErrImagePull" { moments.append(at + Self.pullErrorShown) }
                 }
                 if let latest = self.observation?.latest(name), latest.state == .exited, !track.isStarting {
