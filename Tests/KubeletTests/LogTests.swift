@@ -106,7 +106,8 @@ struct LogTests {
             var container = ObservedContainer(id: "c1", sandboxID: "s", name: "c", state: .exited, createdAt: now)
             container.logPath = root + "/1.log"
             var machine = PodMachine(pod: pod, node: SimulatedPod.node, now: now)
-            machine.observation = PodObservation(containers: [container])
+            _ = machine.handle(.desired(pod), now: now, wall: now)
+            _ = machine.handle(.observed(.success(PodObservation(containers: [container]))), now: now, wall: now)
             let operation = PodOperation(runner: PodRunner(pod, tools: tools), snapshot: PodSnapshot(machine))
             _ = await operation.perform(.removeContainers(ids: ["c1"]))
         }

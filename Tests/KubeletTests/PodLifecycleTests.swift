@@ -69,7 +69,7 @@ struct PodLifecycleTests {
         var machine = PodMachine(pod: makePod("a"), node: SimulatedPod.node, now: moment)
         _ = machine.handle(.desired(makePod("a")), now: moment, wall: moment)
         _ = machine.handle(.observed(.success(PodObservation())), now: moment, wall: moment)
-        #expect(machine.isMounting)
+        #expect(machine.volumes.isMounting)
         #expect(!machine.handle(.referencesChanged, now: moment, wall: moment).contains(.mountVolumes))
         let actions = machine.handle(.volumesMounted(.success(nil)), now: moment, wall: moment)
         #expect(actions.contains(.mountVolumes))

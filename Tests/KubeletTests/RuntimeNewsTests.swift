@@ -45,13 +45,13 @@ struct RuntimeNewsTests {
         }
         #expect(looks(after: [.desired(machine.pod)]) == 1)
         #expect(looks(after: [.observed(.success(PodObservation())), .volumesMounted(.success(nil))]) == 0)
-        #expect(machine.isStartingSandbox)
+        #expect(machine.sandboxes.isStarting)
         #expect(looks(after: Self.news("s0", .created, .started)) == 0)
         let sandbox = ObservedSandbox(id: "s0", attempt: 0, isReady: true, createdAt: Self.now)
         let image = PulledImage(reference: "sha256:1")
         #expect(looks(after: [.sandboxStarted(.success(sandbox))]) == 0)
         #expect(looks(after: [.imageInspected(container: "a", .success(image))]) == 0)
-        #expect(machine.tracks["a"]?.isStarting == true)
+        #expect(machine.containers.tracks["a"]?.isStarting == true)
         #expect(looks(after: Self.news("c1", .created, .started)) == 0)
         // Its end is nothing that the start's answer is sure to tell.
         #expect(looks(after: Self.news("c1", .stopped)) == 1)

@@ -26,7 +26,7 @@ struct SimulatedPod {
     var startFailures: [String: StartFailure] = [:]
     var sandboxFailures: [String] = []
     /// What the node says to other resources, one answer after the other; none leaves the question open.
-    var answers: [PodResize.Answer] = []
+    var answers: [PodResize.Admission] = []
     var volumeFailures: [String] = []
     var probeOutcomes: [String: ProbeOutcome] = [:]
     /// Pre-stop hooks do not end.
@@ -157,10 +157,10 @@ struct SimulatedPod {
         case .probe(let name, let id, let kind):
             let outcome = self.probeOutcomes["\(name)/\(kind.rawValue)"] ?? .success
             return [.probed(container: name, id: id, kind, outcome)]
-        case .askForRoom(let pod):
-            return self.note("ask", self.answers.isEmpty ? [] : [.roomAnswered(pod, self.answers.removeFirst())])
+        case .admitResize(let pod):
+            return self.note("ask", self.answers.isEmpty ? [] : [.resizeAdmission(pod, self.answers.removeFirst())])
         case .applyResources(let names):
-            let containers = names.compactMap(self.machine.container)
+            let containers = names.compactMap(self.machine.desired.container)
             let given = Dictionary(uniqueKeysWithValues: containers.map { ($0.name, $0.resources) })
             return self.note("resize \(names.joined(separator: ","))", [.resourcesApplied(given, .success(()))])
         case .deleteObject: return self.note("delete", [.objectDeleted])
@@ -178,7 +178,7 @@ struct SimulatedPod {
         return inputs
     }
 
-    private func image(of name: String) -> String { self.machine.container(name)?.image ?? "" }
+    private func image(of name: String) -> String { self.machine.desired.container(name)?.image ?? "" }
 
     private mutating func runSandbox(_ attempt: UInt32) -> [PodInput] {
         if !self.sandboxFailures.isEmpty {
@@ -211,7 +211,7 @@ struct SimulatedPod {
         container.startedAt = self.wall
         container.restartCount = request.restartCount
         container.imageID = request.imageReference
-        container.hash = self.machine.container(request.name).map(ContainerHash.of) ?? ""
+        container.hash = self.machine.desired.container(request.name).map(ContainerHash.of) ?? ""
         guard let failure = self.startFailures[request.name] else {
             self.runtime.merge(container)
             return self.note(line, [.containerStarted(name: request.name, container, nil)])

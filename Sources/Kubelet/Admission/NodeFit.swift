@@ -32,7 +32,7 @@ struct NodeFit {
     }
 
     /// Whether a pod of this node can have the resources that it has there.
-    func answer(toResizeOf pod: CoreV1.Pod) -> PodResize.Answer {
+    func answer(toResizeOf pod: CoreV1.Pod) -> PodResize.Admission {
         if NodeFit(node: self.node, others: []).shortage(for: pod) != nil { return .infeasible }
         return self.shortage(for: pod) == nil ? .granted : .deferred
     }

@@ -28,8 +28,8 @@ struct PodAdmission: Sendable {
         }
     }
 
-    /// What the node says to other resources for a pod that it runs.
-    func answer(toResizeOf pod: CoreV1.Pod) async -> PodResize.Answer {
+    /// Resize admission of a pod that the node runs.
+    func answer(toResizeOf pod: CoreV1.Pod) async -> PodResize.Admission {
         // CPUs of its own cannot become more or fewer.
         if self.tools.resources?.cpus != nil, QualityOfService.of(pod.spec) == .guaranteed { return .infeasible }
         guard let node = try? await self.tools.cluster.node(self.tools.node.name) else { return .deferred }

@@ -16,16 +16,10 @@ struct ContainerTrack: Hashable, Sendable {
         case volume
     }
 
-    /// The look for an image that may have come by another way while its pull backs off.
-    enum ImageRecheck: Hashable, Sendable {
-        case none, running
-        case due(Instant)
-    }
-
     var role: Role
-    var image = ImageProgress.unknown
-    var imageBackOff = BackOff.kubernetes
-    var imageRecheck = ImageRecheck.none
+    /// Its place in the pod, as events name it.
+    let fieldPath: String
+    var image: ImagePull
     var crashBackOff = BackOff.kubernetes
     /// The exited container whose back-off was announced, so that it is announced once.
     var announcedCrash: String?
@@ -38,17 +32,15 @@ struct ContainerTrack: Hashable, Sendable {
     /// What the container that runs was given.
     var resources: CoreV1.ResourceRequirements?
 
-    init(role: Role) {
+    init(name: String, role: Role) {
         self.role = role
-    }
-
-    /// Its place in the pod, as events name it.
-    func fieldPath(_ name: String) -> String {
-        switch self.role {
-        case .main: "spec.containers{\(name)}"
-        case .initial, .sidecar: "spec.initContainers{\(name)}"
-        case .ephemeral: "spec.ephemeralContainers{\(name)}"
-        case .volume: ""
-        }
+        self.fieldPath =
+            switch self.role {
+            case .main: "spec.containers{\(name)}"
+            case .initial, .sidecar: "spec.initContainers{\(name)}"
+            case .ephemeral: "spec.ephemeralContainers{\(name)}"
+            case .volume: ""
+            }
+        self.image = ImagePull(fieldPath: self.fieldPath)
     }
 }

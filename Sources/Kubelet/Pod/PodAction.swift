@@ -29,8 +29,8 @@ enum PodAction: Sendable, Equatable {
     case removeFromRuntime(containers: [String], sandboxes: [String])
     /// Answered by `.probed`.
     case probe(container: String, id: String, ProbeKind)
-    /// Asks the node whether the pod can have the resources that it has there. Answered by `.roomAnswered`.
-    case askForRoom(CoreV1.Pod)
+    /// Resize admission of the pod with the resources that it asks for. Answered by `.resizeAdmission`.
+    case admitResize(CoreV1.Pod)
     /// Gives running containers, and the pod's control group, the resources that the pod has by now. Answered by
     /// `.resourcesApplied`.
     case applyResources(containers: [String])

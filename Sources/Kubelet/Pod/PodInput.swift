@@ -31,8 +31,8 @@ enum PodInput: Sendable {
     case containersRemoved(ids: [String])
     case podRemovedFromRuntime(Result<Void, OperationError>)
     case probed(container: String, id: String, ProbeKind, ProbeOutcome)
-    /// What the node says to other resources for the pod, as it would be with them.
-    case roomAnswered(CoreV1.Pod, PodResize.Answer)
+    /// The outcome of `.admitResize`, with the pod that was asked about.
+    case resizeAdmission(CoreV1.Pod, PodResize.Admission)
     /// With what was given to which containers.
     case resourcesApplied([String: CoreV1.ResourceRequirements], Result<Void, OperationError>)
     case objectDeleted

@@ -9,219 +9,325 @@ internal import Wire
 ///
 /// It is level-triggered: after every input it compares what is wanted with what was observed and asks for the steps
 /// that are possible now and not yet under way. So it does not matter in which order facts arrive, nor whether an
-/// earlier kubelet began what it finds. Phases: running → (finished by itself | stopping) → cleaning → finished.
+/// earlier kubelet began what it finds. Each part owns the state of one subject; the machine holds the `Phase`,
+/// hands every input to its part, and says in which order the parts take their steps.
 struct PodMachine: Sendable {
-    /// What must still be done before a pod that is going away is gone.
-    enum Cleanup: Hashable, Sendable {
-        case none, removingFromRuntime, unmounting, deleting
-    }
-
-    enum Volumes: Hashable, Sendable {
-        case none, mounting, mounted
-        case failed(retryAt: Instant)
-    }
-
-    /// The pod as it is wanted.
-    private(set) var pod: CoreV1.Pod
-    /// The specification's lists, unpacked once per change of the pod.
-    private(set) var initContainers: [CoreV1.Container] = []
-    private(set) var containers: [CoreV1.Container] = []
-    private(set) var ephemeralContainers: [CoreV1.Container] = []
-    private(set) var imageVolumes: [CoreV1.Container] = []
-    private(set) var restartPolicy = "Always"
-    /// What the pod's volumes are to show of it.
-    private(set) var volumeTexts: [String?] = []
     let node: NodeFacts
-
-    /// What is known to run; nil before the first look.
-    var observation: PodObservation?
-    var tracks: [String: ContainerTrack] = [:]
-    /// The pod must stop running: it is deleted, gone, failed or out of time.
-    var isStopping = false
-    /// The pod's object is deleted or gone, so everything of it goes.
-    var isLeaving = false
-    /// Why the kubelet itself ended the pod.
-    var failure: WaitingReason?
-    /// The pod was not let in.
-    var isRejected = false
-    /// For whose sake a pod goes that has done nothing wrong: the message of its condition.
-    var disruption: String?
-    /// How long its containers may then take at most.
-    var graceMax: Duration?
-    /// Counts operations, so that an observation begun before one of them ended is not believed.
-    private var generation: UInt64 = 0
-    private var observing: UInt64?
-    private var mustObserveAgain = false
-    /// What the runtime told and the observation does not show yet.
-    var news: [RuntimeNews] = []
-
-    var volumes = Volumes.none
-    var volumesRefreshAt: Instant?
-    /// What the volumes show of the pod, or will when they are made.
-    var mountedTexts: [String?] = []
-    /// Volumes are being made or renewed, one time after the other.
-    var isMounting = false
-    var mustMountAgain = false
-    var volumesBackOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
-    var isStartingSandbox = false
-    var sandboxBackOff = BackOff(initial: .seconds(1), max: .seconds(60))
-    var sandboxRetryAt: Instant?
-    /// The pod's sandboxes that are stopped for good, and those being stopped.
-    var stoppedSandboxes: Set<String> = []
-    var stoppingSandboxes: Set<String> = []
-    var resize = PodResize()
-    /// Containers being stopped, by their ids.
-    var stops: [String: ContainerStop] = [:]
-    /// When the grace that all containers of a pod that ends have together is over.
-    var stopBy: Instant?
-    /// When the containers that have ended did so, by their ids.
-    var ends: [String: Instant] = [:]
-    /// How far the wall clock is ahead of the steady one.
-    var wallLead = Duration.zero
-    var removals: Set<String> = []
-    var cleanup = Cleanup.none
-    var cleanupRetryAt: Instant?
-    /// The pod no longer exists for the kubelet; its runner may end.
-    var isFinished = false
-
+    private(set) var phase = Phase.running
+    private(set) var desired: DesiredPod
+    private(set) var runtime = PodRuntimeCache()
+    private(set) var volumes = PodVolumes()
+    private(set) var sandboxes = PodSandboxes()
+    private(set) var containers: PodContainers
+    private(set) var stops = ContainerStops()
+    private(set) var resize = PodResize()
     /// The status as last computed.
-    var status: CoreV1.PodStatus
+    private(set) var status: CoreV1.PodStatus
     /// The status is this kubelet's word; before the first look at the runtime it is that of an earlier life.
-    var isStatusKnown = false
-    /// The status is final: what it reports on is being removed.
-    var isStatusFinal = false
+    private(set) var isStatusKnown = false
+    /// The lead of the wall clock over the steady one.
+    private var wallLead = Duration.zero
     private var nextWake: Instant?
 
     /// A machine for a pod that was just learned of, at `now` of the wall clock.
     init(pod: CoreV1.Pod, node: NodeFacts, now: Instant) {
-        self.pod = node.features.has(.inPlacePodVerticalScaling) ? Self.asStarted(pod) : pod
+        let allocated = node.features.has(.inPlacePodVerticalScaling) ? PodResize.asStarted(pod) : pod
         self.node = node
+        self.desired = DesiredPod(allocated, node: node)
+        self.containers = PodContainers(self.desired)
         self.status = pod.status
         if self.status.startTime == nil { self.status.startTime = MetaV1.Time(now) }
-        // Who finished in an earlier life does not start again, whatever the runtime still knows.
-        self.isStopping = ["Succeeded", "Failed"].contains(self.status.phase)
-        self.isStatusFinal = self.isStopping
-        self.isStatusKnown = self.isStopping
-        self.unpack()
-        for container in self.initContainers + self.containers {
-            self.tracks[container.name]?.resources = container.resources
+        // A pod that finished in an earlier life does not start again, whatever the runtime still knows.
+        if self.status.hasTerminalPhase {
+            self.phase = .terminated(Termination(), .pending(retryAt: nil))
+            self.isStatusKnown = true
         }
+        if pod.metadata.deletionTimestamp != nil { self.phase.delete() }
     }
+
+    var pod: CoreV1.Pod { self.desired.pod }
+
+    var isFinished: Bool { if case .finished = self.phase { true } else { false } }
 
     /// Takes in one fact and says what to do.
     mutating func handle(_ input: PodInput, now: Instant, wall: Instant) -> [PodAction] {
         self.wallLead = wall - now
         var actions: [PodAction] = []
-        self.absorb(input, now: now, &actions)
+        self.absorb(input, now: now, into: &actions)
         guard !self.isFinished else { return actions }
-        if self.observation == nil, self.observing == nil { self.observe(&actions) }
-        if self.hasUnexplainedNews() { self.observe(&actions) }
-        self.plan(now: now, &actions)
-        self.refreshStatus(now: now)
-        self.scheduleWake(now: now, &actions)
+        // On a copy, since `isExpected` reads the machine meanwhile.
+        var runtime = self.runtime
+        runtime.catchUp(into: &actions) { self.isExpected($0) }
+        self.runtime = runtime
+        if let observation = runtime.observation {
+            self.plan(for: observation, now: now, into: &actions)
+            if self.phase.cleanup == nil, !self.isAboutToStart { self.updateStatus(isFinal: false, now: now) }
+        }
+        self.scheduleWake(now: now, into: &actions)
         return actions
     }
 
-    // MARK: Facts
+    private var facts: PodContainers.Facts {
+        let observation = self.runtime.observation ?? PodObservation()
+        return .init(desired: self.desired, observation: observation, status: self.status, stops: self.stops)
+    }
 
-    private mutating func absorb(_ input: PodInput, now: Instant, _ actions: inout [PodAction]) {
+    private var canResize: Bool { self.node.features.has(.inPlacePodVerticalScaling) && !StaticPod.isStatic(self.pod) }
+
+    private var grace: Duration { self.desired.grace(atMost: self.phase.termination?.graceMax) }
+
+    /// The end of `activeDeadlineSeconds`.
+    private var activeDeadline: Instant? {
+        guard let seconds = self.pod.spec.activeDeadlineSeconds, let start = self.status.startTime else { return nil }
+        return start.instant + .wished(seconds: seconds) - self.wallLead
+    }
+
+    // MARK: Inputs
+
+    private mutating func absorb(_ input: PodInput, now: Instant, into actions: inout [PodAction]) {
         switch input {
-        case .desired(let pod): self.desire(pod, now: now)
-        case .removed:
-            self.isStopping = true
-            self.isLeaving = true
-        case .ended(let end): self.end(end, &actions)
-        case .runtimeChanged(nil): self.observe(&actions)
-        case .runtimeChanged(let news?): self.news.append(news)
-        case .referencesChanged: self.retryStarts(now: now, &actions)
-        case .observed(let result): self.finishObserving(result, now: now, &actions)
+        case .desired(let pod): self.desire(pod)
+        case .removed: self.phase.delete()
+        case .ended(let end): self.fail(with: end, into: &actions)
+        case .runtimeChanged(nil): self.runtime.observe(into: &actions)
+        case .runtimeChanged(let news?): self.runtime.receive(news)
+        case .referencesChanged:
+            guard self.phase.isRunning else { return }
+            self.volumes.refresh(for: self.desired, now: now, into: &actions)
+            self.containers.retryConfigErrors(now: now)
+        case .observed(let result):
+            guard self.runtime.didObserve(result, into: &actions) else { return }
+            self.containers.sync(with: self.facts, wallLead: self.wallLead, now: now)
         case .timer: self.nextWake = nil
-        case .objectDeleted:
-            self.isFinished = true
+        case .objectDeleted: self.phase = .finished
         default:
-            self.generation += 1
-            self.absorbResult(input, now: now, &actions)
+            self.runtime.operationDidEnd()
+            self.absorb(result: input, now: now, into: &actions)
         }
     }
 
-    private mutating func desire(_ pod: CoreV1.Pod, now: Instant) {
-        self.adopt(self.withGrantedResources(pod))
-        if pod.metadata.deletionTimestamp != nil {
-            self.isStopping = true
-            self.isLeaving = true
+    private mutating func absorb(result input: PodInput, now: Instant, into actions: inout [PodAction]) {
+        switch input {
+        case .volumesMounted(let result):
+            self.volumes.didMount(result, for: self.phase.isRunning ? self.desired : nil, now: now, into: &actions)
+        case .volumesUnmounted(let result): self.finishCleanup(.unmounting, with: result, now: now, into: &actions)
+        case .sandboxStarted(let result):
+            self.sandboxes.didStart(result, now: now, into: &actions)
+            if case .success(let sandbox) = result { self.runtime.update { $0.merge(sandbox) } }
+        case .sandboxStopped(let id, let result):
+            self.sandboxes.didStop(id, with: result, now: now, into: &actions)
+            if case .success = result { self.runtime.update { $0.markStopped(sandbox: id) } }
+        case .imageInspected(let name, let result):
+            guard let container = self.desired.container(name) else { return }
+            self.containers.updateImage(of: name) { $0.didInspect(result, for: container, now: now, into: &actions) }
+        case .imagePulled(let name, let result):
+            guard let container = self.desired.container(name) else { return }
+            self.containers.updateImage(of: name) { $0.didPull(result, for: container, now: now, into: &actions) }
+        case .containerStarted(let name, let container, let failure):
+            self.containers.didStart(name, wasCreated: container != nil, failure: failure, now: now, into: &actions)
+            guard let container else { return }
+            self.runtime.update { $0.merge(container) }
+            guard failure?.stage == .postStart else { return }
+            self.stop(container, message: "FailedPostStartHook", now: now, into: &actions)
+        case .preStopRan(let id):
+            self.stops.didRunPreStop(id)
+            let container = self.runtime.observation?.containers.first { $0.id == id }
+            // In a pod that terminates, others may come first.
+            guard self.phase.isRunning, let container else { return }
+            self.stops.askRuntime(toStop: container, now: now, into: &actions)
+        case .containerStopped(let id, let container):
+            self.stops.didStop(id)
+            self.runtime.update { if let container { $0.merge(container) } else { $0.remove(containers: [id]) } }
+        case .containersRemoved(let ids): self.runtime.didRemove(containers: ids)
+        case .podRemovedFromRuntime(let result):
+            self.finishCleanup(.removingFromRuntime, with: result, now: now, into: &actions)
+        case .probed(let name, let id, let kind, let outcome):
+            self.containers.didProbe(kind, of: name, id: id, with: outcome, now: now, into: &actions)
+        case .resizeAdmission(let pod, let admission):
+            if let allocated = self.resize.receive(admission, of: pod, now: now) { self.adopt(allocated) }
+        case .resourcesApplied(let given, let result):
+            self.containers.didResize(to: given)
+            self.resize.didApply(result, now: now, into: &actions)
+        case .desired, .removed, .ended, .runtimeChanged, .referencesChanged, .observed, .objectDeleted, .timer: break
         }
+    }
+
+    private mutating func desire(_ pod: CoreV1.Pod) {
+        self.adopt(self.canResize ? self.resize.propose(pod, allocated: self.desired) : pod)
+        if pod.metadata.deletionTimestamp != nil { self.phase.delete() }
         // Somebody else may end a pod through its status, as the pod garbage collector does.
-        let phase = pod.status.phase
-        if !self.isStopping, ["Succeeded", "Failed"].contains(phase) {
-            self.isStopping = true
-            self.status.phase = phase
-            if phase == "Failed" { self.failure = WaitingReason(pod.status.reason, pod.status.message) }
+        guard self.phase.isRunning, pod.status.hasTerminalPhase else { return }
+        self.status.phase = pod.status.phase
+        let failure = Failure(reason: WaitingReason(pod.status.reason, pod.status.message))
+        self.phase.terminate(failure: pod.status.phase == "Failed" ? failure : nil)
+    }
+
+    private mutating func adopt(_ pod: CoreV1.Pod) {
+        self.desired = DesiredPod(pod, node: self.node)
+        self.containers.track(self.desired)
+    }
+
+    /// Makes the pod a failed one by the kubelet's own decision, unless it is going anyway.
+    private mutating func fail(with end: PodEnd, into actions: inout [PodAction]) {
+        guard self.phase.isRunning else { return }
+        let reason = WaitingReason(end.reason, end.message)
+        let failure = Failure(reason: reason, isRejection: end.isRejection, isDisruption: end.isDisruption)
+        self.phase.terminate(failure: failure, graceMax: end.grace)
+        actions.append(.event(.warning(end.reason, end.message)))
+    }
+
+    /// True of a container event that an operation under way will answer for.
+    private func isExpected(_ news: RuntimeNews) -> Bool {
+        if self.phase.cleanup?.isUnderWay == true { return true }
+        switch news.step {
+        // A container that never ran is deleted to make room for the next one.
+        case .created, .started, .deleted: return self.sandboxes.isStarting || self.containers.isStarting
+        case .stopped: return self.stops.isAsked(news.id) || self.sandboxes.isStopping(news.id)
         }
     }
 
-    mutating func adopt(_ pod: CoreV1.Pod) {
-        self.pod = pod
-        self.unpack()
+    // MARK: Running
+
+    private mutating func plan(for observation: PodObservation, now: Instant, into actions: inout [PodAction]) {
+        if self.phase.isRunning, let deadline = self.activeDeadline, deadline <= now {
+            let text = "Pod was active on the node longer than the specified deadline"
+            self.phase.terminate(failure: Failure(reason: WaitingReason("DeadlineExceeded", text)))
+        }
+        self.containers.showImageBackOffs(of: self.desired, now: now, into: &actions)
+        // Each step may lead to the next phase, whose step then follows at once.
+        if self.phase.isRunning { self.planRunning(for: observation, now: now, into: &actions) }
+        guard !self.phase.isRunning, self.stopContainers(in: observation, now: now, into: &actions) else { return }
+        if case .terminating = self.phase {
+            self.updateStatus(isFinal: true, now: now)
+            self.phase.advance(to: .pending(retryAt: nil))
+        }
+        self.planCleanup(for: observation, now: now, into: &actions)
     }
 
-    private mutating func unpack() {
-        let spec = self.pod.spec
-        self.initContainers = spec.initContainers
-        self.containers = spec.containers
-        self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
-        self.imageVolumes = spec.imageVolumes
-        self.volumeTexts = PodFields(pod: self.pod, node: self.node, podIPs: []).volumeTexts
-        self.restartPolicy = spec.restartPolicy.isEmpty ? "Always" : spec.restartPolicy
-        for container in self.initContainers {
-            let role: ContainerTrack.Role = container.restartPolicy == "Always" ? .sidecar : .initial
-            self.tracks[container.name, default: ContainerTrack(role: role)].role = role
+    private mutating func planRunning(for observation: PodObservation, now: Instant, into actions: inout [PodAction]) {
+        self.volumes.plan(for: self.desired, now: now, into: &actions)
+        self.containers.sync(with: self.facts, wallLead: self.wallLead, now: now)
+        let lifecycle = self.containers.lifecycle(given: self.facts)
+        guard lifecycle.terminalPhase == nil else { return self.phase.terminate() }
+        let hasVolumes = self.volumes.isMounted
+        let sandbox = self.sandboxes.ensureReady(in: observation, hasVolumes: hasVolumes, now: now, into: &actions)
+        guard let sandbox else { return }
+        self.containers.runProbes(given: self.facts, now: now, into: &actions)
+        self.runtime.removeDeadContainers(into: &actions)
+        guard hasVolumes else { return }
+        if self.canResize {
+            for container in self.resize.plan(self.containers.resizes(given: self.facts), now: now, into: &actions) {
+                let text = "Container \(container.name) resize requires restart"
+                self.stop(container, message: text, now: now, into: &actions)
+            }
         }
-        for container in self.containers {
-            self.tracks[container.name, default: ContainerTrack(role: .main)].role = .main
+        for restart in self.containers.restarts(given: self.facts) {
+            self.stop(restart.container, message: restart.message, grace: restart.grace, now: now, into: &actions)
         }
-        for container in self.ephemeralContainers {
-            self.tracks[container.name, default: ContainerTrack(role: .ephemeral)].role = .ephemeral
-        }
-        for image in self.imageVolumes {
-            self.tracks[image.name, default: ContainerTrack(role: .volume)].role = .volume
-        }
-        if self.pod.metadata.deletionTimestamp != nil {
-            self.isStopping = true
-            self.isLeaving = true
-        }
+        guard !self.containers.isStarting else { return }
+        let waiting = lifecycle.toStart(in: sandbox.id)
+        self.containers.startNext(of: waiting, in: sandbox, given: self.facts, now: now, into: &actions)
     }
 
-    private mutating func observe(_ actions: inout [PodAction]) {
-        guard self.observing == nil else { return self.mustObserveAgain = true }
-        self.observing = self.generation
-        self.mustObserveAgain = false
-        actions.append(.observe)
-    }
+    // MARK: Terminating
 
-    private mutating func finishObserving(
-        _ result: Result<PodObservation, OperationError>,
+    /// Stops one container, within the pod's grace period unless it has its own.
+    private mutating func stop(
+        _ container: ObservedContainer,
+        message: String,
+        grace: Duration? = nil,
         now: Instant,
-        _ actions: inout [PodAction]
+        into actions: inout [PodAction]
     ) {
-        let isCurrent = self.observing == self.generation
-        self.observing = nil
-        switch result {
-        case .success(let observation) where isCurrent:
-            self.observation = observation
-            self.afterObservation(now: now)
-            if self.mustObserveAgain { self.observe(&actions) }
-        case .success: self.observe(&actions)
-        // The runner repeats the question when the runtime is back.
-        case .failure: self.mustObserveAgain = false
+        let request = self.stopRequest(for: container, message: message, by: now + (grace ?? self.grace))
+        self.stops.stop(request, now: now, into: &actions)
+    }
+
+    /// Stops all containers.
+    /// - Returns: whether they have ended, and nothing is being made any more.
+    private mutating func stopContainers(in observation: PodObservation, now: Instant, into actions: inout [PodAction])
+        -> Bool
+    {
+        let deadline = self.phase.shortenGrace(to: now + self.grace)
+        let alive = observation.containers.reversed().filter { $0.state == .running || $0.state == .unknown }
+        let requests = alive.map { self.stopRequest(for: $0, message: "Stopping container \($0.name)", by: deadline) }
+        self.stops.stopAll(requests, of: self.desired, now: now, into: &actions)
+        let isMaking = self.sandboxes.isStarting || self.volumes.isMounting || self.containers.isStarting
+        return alive.isEmpty && self.stops.ids.isEmpty && !isMaking
+    }
+
+    private func stopRequest(for container: ObservedContainer, message: String, by deadline: Instant)
+        -> ContainerStops.Request
+    {
+        ContainerStops.Request(
+            container: container,
+            message: message,
+            fieldPath: self.containers.tracks[container.name]?.fieldPath ?? "",
+            hasPreStop: self.desired.container(container.name)?.lifecycle?.preStop != nil,
+            deadline: deadline
+        )
+    }
+
+    // MARK: Terminated
+
+    private mutating func planCleanup(for observation: PodObservation, now: Instant, into actions: inout [PodAction]) {
+        guard case .terminated(let termination, .pending(let retryAt)) = self.phase, retryAt ?? now <= now,
+            self.sandboxes.stopAll(in: observation, now: now, into: &actions)
+        else { return }
+        // A pod that has ended by itself keeps its object and its logs, and gives back everything else.
+        guard termination.isDeleted else { return self.volumes.unmount(into: &actions) }
+        let (containers, sandboxes) = (observation.containers.map(\.id), observation.sandboxes.map(\.id))
+        if containers.isEmpty, sandboxes.isEmpty {
+            self.phase.advance(to: .unmounting)
+            actions.append(.unmountVolumes)
+        } else {
+            self.phase.advance(to: .removingFromRuntime)
+            actions.append(.removeFromRuntime(containers: containers, sandboxes: sandboxes))
         }
     }
 
-    // MARK: Waking up
+    /// Goes from one step of the clean-up to the next, or begins again in a while.
+    private mutating func finishCleanup(
+        _ step: Cleanup,
+        with result: Result<Void, OperationError>,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        guard self.phase.cleanup == step else { return }
+        switch result {
+        case .failure(let error):
+            self.phase.advance(to: .pending(retryAt: now + .seconds(2)))
+            actions.append(.event(.warning("FailedKillPod", "error killing pod: \(error)")))
+        case .success where step == .removingFromRuntime:
+            self.runtime.update { $0 = PodObservation() }
+            self.phase.advance(to: .unmounting)
+            actions.append(.unmountVolumes)
+        case .success:
+            self.phase.advance(to: .deleting)
+            actions.append(.deleteObject)
+        }
+    }
 
-    private mutating func scheduleWake(now: Instant, _ actions: inout [PodAction]) {
-        guard let due = self.nextDue(now: now) else { return self.nextWake = nil }
-        // What is overdue and was not acted on waits for something else than time.
-        guard due > now, self.nextWake.map({ due < $0 || $0 <= now }) ?? true else { return }
+    // MARK: Status and timer
+
+    private mutating func updateStatus(isFinal: Bool, now: Instant) {
+        self.status = self.makeStatus(isOver: isFinal, wall: now + self.wallLead)
+        self.isStatusKnown = true
+    }
+
+    private mutating func scheduleWake(now: Instant, into actions: inout [PodAction]) {
+        var moments: [Instant?] = [self.sandboxes.stopRetryAt]
+        for deadline in self.stops.deadlines { moments.append(deadline) }
+        switch self.phase {
+        case .running:
+            moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.volumes.nextDue, self.resize.retryAt]
+            moments += self.containers.dueMoments(in: self.runtime.observation, now: now)
+        case .terminated(_, .pending(let retryAt)): moments.append(retryAt)
+        case .terminating, .terminated, .finished: break
+        }
+        // Whatever is overdue and was not acted on waits for something else than time.
+        guard let due = moments.compactMap({ $0 }).filter({ $0 > now }).min() else { return self.nextWake = nil }
+        guard self.nextWake.map({ due < $0 || $0 <= now }) ?? true else { return }
         self.nextWake = due
         actions.append(.wake(at: due))
     }

@@ -8,10 +8,10 @@ internal import Wire
 ///
 /// State: `Mutex`; runners run as children of `run`.
 final class PodManager: Sendable {
-    /// What pods want of the node: to be let in, and later to have other resources.
+    /// An admission request: of a new pod, or of a resize.
     private enum Request: Sendable {
-        case place(PodRunner)
-        case room(PodRunner, CoreV1.Pod)
+        case pod(PodRunner)
+        case resize(PodRunner, CoreV1.Pod)
     }
 
     private let tools: PodTools
@@ -42,17 +42,17 @@ final class PodManager: Sendable {
                     return PodAdmission(tools: self.tools, others: others)
                 }
                 switch request {
-                case .place(let runner):
+                case .pod(let runner):
                     let refusal = await admission(of: runner).refusal(of: runner.pod)
                     if refusal == nil { present.append(runner) }
                     group.addTask {
                         await runner.run(refusal: refusal)
                         if !Task.isCancelled { self.forget(runner) }
                     }
-                case .room(let runner, let pod):
+                case .resize(let runner, let pod):
                     let answer = await admission(of: runner).answer(toResizeOf: pod)
                     if answer == .granted { resized[runner.uid] = pod }
-                    runner.send(.roomAnswered(pod, answer))
+                    runner.send(.resizeAdmission(pod, answer))
                 }
             }
             group.cancelAll()
@@ -64,12 +64,12 @@ final class PodManager: Sendable {
         self.references?.require(PodReferences.all(of: pod.spec), for: pod.metadata)
         let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
             if let runner = runners[pod.metadata.uid] { return (runner, false) }
-            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.room($0, $1)) }
+            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.resize($0, $1)) }
             runners[pod.metadata.uid] = runner
             return (runner, true)
         }
         guard isNew else { return runner.send(.desired(pod)) }
-        self.door.yield(.place(runner))
+        self.door.yield(.pod(runner))
     }
 
     /// The kubelet ends a pod; one that is not there is no error.

@@ -36,7 +36,7 @@ struct PodOperation: Sendable {
             self.count(outcome, of: kind, name)
             return .probed(container: name, id: id, kind, outcome)
         case .applyResources(let names): return await self.applyResources(names)
-        case .askForRoom, .deleteObject, .event, .wake: return nil
+        case .admitResize, .deleteObject, .event, .wake: return nil
         }
     }
 

@@ -22,20 +22,20 @@ final class PodRunner: Sendable {
     private let shown: Mutex<CoreV1.Pod>
     /// The pod's object is gone: nobody can write anything of it, nor is the node allowed to ask for it.
     private let isGone = Mutex(false)
-    /// Asks the node whether the pod can have other resources.
-    private let askForRoom: @Sendable (PodRunner, CoreV1.Pod) -> Void
+    /// Requests resize admission; the outcome comes as an input.
+    private let admitResize: @Sendable (PodRunner, CoreV1.Pod) -> Void
     /// When the machine wants to be woken next.
     private let wakeAt = Mutex<Instant?>(nil)
 
     init(
         _ pod: CoreV1.Pod,
         tools: PodTools,
-        askForRoom: @escaping @Sendable (PodRunner, CoreV1.Pod) -> Void = { _, _ in }
+        admitResize: @escaping @Sendable (PodRunner, CoreV1.Pod) -> Void = { _, _ in }
     ) {
         self.uid = pod.metadata.uid
         self.first = pod
         self.tools = tools
-        self.askForRoom = askForRoom
+        self.admitResize = admitResize
         self.shown = Mutex(pod)
         (self.inputs, self.inbox) = AsyncStream.makeStream()
         // Before whatever comes of it while it waits to be let in.
@@ -98,7 +98,7 @@ final class PodRunner: Sendable {
         switch action {
         case .event(let event): self.tools.cluster.record(event, about: snapshot.pod)
         case .deleteObject: self.statuses.update { $0.requestDeletion() }
-        case .askForRoom(let pod): self.askForRoom(self, pod)
+        case .admitResize(let pod): self.admitResize(self, pod)
         case .wake(let at): self.wake(at: at, in: &group)
         default:
             // A probe that is kept waiting on this side says nothing of its container.

@@ -8,7 +8,7 @@ struct PodSnapshot: Sendable {
 
     init(_ machine: PodMachine) {
         self.pod = machine.pod
-        self.observation = machine.observation ?? PodObservation()
+        self.observation = machine.runtime.observation ?? PodObservation()
         self.status = machine.status
     }
 

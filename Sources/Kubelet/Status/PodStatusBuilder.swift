@@ -114,7 +114,7 @@ struct PodStatusBuilder {
         var status = CoreV1.ContainerStatus()
         status.name = container.name
         status.image = container.image
-        let track = self.tracks[container.name] ?? ContainerTrack(role: .main)
+        let track = self.tracks[container.name] ?? ContainerTrack(name: container.name, role: .main)
         // An ephemeral container has no probes: nothing is said of its start, and it is never ready.
         if track.role != .ephemeral { status.started = false }
         guard let latest = self.observation.latest(container.name) else {
@@ -224,7 +224,7 @@ struct PodStatusBuilder {
     }
 
     private func problem(_ track: ContainerTrack) -> WaitingReason? {
-        if case .failed(let reason, _, _) = track.image { return reason }
+        if let reason = track.image.problem { return reason }
         return track.isStarting ? nil : track.problem
     }
 

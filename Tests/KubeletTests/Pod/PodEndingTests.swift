@@ -110,7 +110,7 @@ struct PodEndingTests {
         #expect(pod.steps == ["hook first", "hook app"])
         #expect(pod.events.suffix(3).map(\.reason) == ["Killing", "Killing", "Killing"])
         pod.advance(by: .seconds(5))
-        for id in pod.machine.stops.keys.sorted() { pod.feed(.preStopRan(id: id)) }
+        for id in pod.machine.stops.ids.sorted() { pod.feed(.preStopRan(id: id)) }
         #expect(pod.steps.dropFirst(2).prefix(3) == ["stop app 15s", "stop second 15s", "stop first 15s"])
         #expect(pod.machine.isFinished)
     }

@@ -86,7 +86,7 @@ struct PodResizeTests {
         pod.feed(.desired(Self.pod(cpu: 3)))
         #expect(pod.steps.filter { $0 == "ask" }.count == 1)
         pod.answers = [.infeasible]
-        pod.feed(.roomAnswered(Self.pod(cpu: 2), .granted))
+        pod.feed(.resizeAdmission(Self.pod(cpu: 2), .granted))
         #expect(pod.steps.last == "ask")
         #expect(Self.cpu(pod) == [1, 1])
         #expect(pod.status.resize == "Infeasible")
@@ -101,7 +101,7 @@ struct PodResizeTests {
         var pod = SimulatedPod(wanted, runtime: first.runtime, features: Self.features)
         #expect(pod.steps == ["mount", "ask"])
         #expect(Self.cpu(pod) == [1, 1])
-        pod.feed(.roomAnswered(wanted, .granted))
+        pod.feed(.resizeAdmission(wanted, .granted))
         #expect(pod.steps.last == "resize a")
         #expect(Self.cpu(pod) == [2, 2])
     }

@@ -1,0 +1,96 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The graceful termination of a pod's containers: the preStop hook first, then the runtime's stop.
+struct ContainerStops: Sendable {
+    /// A container that is to be stopped, with the message and field path of its Killing event.
+    struct Request: Sendable {
+        var container: ObservedContainer
+        var message: String
+        var fieldPath: String
+        var hasPreStop: Bool
+        var deadline: Instant
+    }
+
+    private struct Stop {
+        /// The end of its grace period.
+        var deadline: Instant
+        /// Its preStop hook is through, or it has none.
+        var isPrepared: Bool
+        /// The runtime was asked to end it.
+        var isAsked = false
+    }
+
+    /// The least time that a container has to end by itself.
+    private static let graceMin = Duration.seconds(2)
+
+    /// By container id.
+    private var stops: [String: Stop] = [:]
+
+    /// The containers that are being stopped.
+    var ids: some Collection<String> { self.stops.keys }
+
+    /// The deadlines of containers that wait for their hook or their turn.
+    var deadlines: [Instant] { self.stops.values.filter { !$0.isAsked }.map(\.deadline) }
+
+    func contains(_ id: String) -> Bool { self.stops[id] != nil }
+
+    func isAsked(_ id: String) -> Bool { self.stops[id]?.isAsked == true }
+
+    /// Stops a container without regard to the others.
+    mutating func stop(_ request: Request, now: Instant, into actions: inout [PodAction]) {
+        self.prepare(request, now: now, into: &actions)
+        self.askRuntime(toStop: request.container, now: now, into: &actions)
+    }
+
+    /// Stops all that is alive of a pod that terminates: every hook at once, and sidecars last while there is time.
+    mutating func stopAll(_ requests: [Request], of desired: DesiredPod, now: Instant, into actions: inout [PodAction])
+    {
+        let alive = requests.map(\.container)
+        // A container that ended by itself before its turn came is not asked any more.
+        self.stops = self.stops.filter { stop in stop.value.isAsked || alive.contains { $0.id == stop.key } }
+        for request in requests { self.prepare(request, now: now, into: &actions) }
+        let isOverdue = requests.allSatisfy { $0.deadline <= now }
+        for container in isOverdue ? alive : Self.nextToStop(among: alive, of: desired) {
+            self.askRuntime(toStop: container, now: now, into: &actions)
+        }
+    }
+
+    /// Asks the runtime for a container's end, unless its hook still has time.
+    mutating func askRuntime(toStop container: ObservedContainer, now: Instant, into actions: inout [PodAction]) {
+        guard let stop = self.stops[container.id], !stop.isAsked, stop.isPrepared || stop.deadline <= now else {
+            return
+        }
+        self.stops[container.id]?.isAsked = true
+        let left = max(Self.graceMin, stop.deadline - now)
+        actions.append(.stopContainer(id: container.id, name: container.name, grace: left))
+    }
+
+    mutating func didRunPreStop(_ id: String) { self.stops[id]?.isPrepared = true }
+
+    mutating func didStop(_ id: String) { self.stops[id] = nil }
+
+    /// Sidecars serve the others to their end, and each one those that started after it.
+    private static func nextToStop(among alive: [ObservedContainer], of desired: DesiredPod) -> [ObservedContainer] {
+        let sidecars = desired.initContainers.filter(PodLifecycle.isSidecar).map(\.name)
+        let served = alive.filter { !sidecars.contains($0.name) }
+        guard served.isEmpty else { return served }
+        let last = sidecars.last { name in alive.contains { $0.name == name } }
+        return alive.filter { $0.name == last }
+    }
+
+    /// Announces a container's end and has its hook run, once; after that only a shorter grace is news.
+    private mutating func prepare(_ request: Request, now: Instant, into actions: inout [PodAction]) {
+        let (container, deadline) = (request.container, request.deadline)
+        if let earlier = self.stops[container.id] {
+            guard deadline + .seconds(1) < earlier.deadline else { return }
+            self.stops[container.id] = Stop(deadline: deadline, isPrepared: earlier.isPrepared)
+            return
+        }
+        actions.append(.event(.normal("Killing", request.message, fieldPath: request.fieldPath)))
+        self.stops[container.id] = Stop(deadline: deadline, isPrepared: !request.hasPreStop)
+        guard request.hasPreStop else { return }
+        actions.append(.runPreStop(id: container.id, name: container.name, timeout: deadline - now))
+    }
+}

@@ -1,0 +1,45 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The desired state of a pod, with the lists of its spec unpacked once per change.
+struct DesiredPod: Sendable {
+    let pod: CoreV1.Pod
+    let initContainers: [CoreV1.Container]
+    let containers: [CoreV1.Container]
+    let ephemeralContainers: [CoreV1.Container]
+    let imageVolumes: [CoreV1.Container]
+    let restartPolicy: String
+    /// The downward API values that its volumes are to show.
+    let volumeTexts: [String?]
+
+    init(_ pod: CoreV1.Pod, node: NodeFacts) {
+        let spec = pod.spec
+        self.pod = pod
+        self.initContainers = spec.initContainers
+        self.containers = spec.containers
+        self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
+        self.imageVolumes = spec.imageVolumes
+        self.volumeTexts = PodFields(pod: pod, node: node, podIPs: []).volumeTexts
+        self.restartPolicy = spec.restartPolicy.isEmpty ? "Always" : spec.restartPolicy
+    }
+
+    /// The termination grace period: that of the deletion, or else that of the spec. At least a second.
+    func grace(atMost limit: Duration? = nil) -> Duration {
+        let spec = self.pod.spec.terminationGracePeriodSeconds ?? 30
+        let wanted = Duration.wished(seconds: self.pod.metadata.deletionGracePeriodSeconds ?? spec)
+        return max(.seconds(1), min(wanted, limit ?? wanted))
+    }
+
+    func container(_ name: String) -> CoreV1.Container? {
+        self.containers.first { $0.name == name } ?? self.initContainers.first { $0.name == name }
+            ?? (self.ephemeralContainers + self.imageVolumes).first { $0.name == name }
+    }
+
+    /// The images that the volumes of a container show.
+    func imageVolumes(of container: CoreV1.Container) -> [CoreV1.Container] {
+        guard !self.imageVolumes.isEmpty else { return [] }
+        let names = Set(container.volumeMounts.map { CoreV1.PodSpec.imageName(ofVolume: $0.name) })
+        return self.imageVolumes.filter { names.contains($0.name) }
+    }
+}

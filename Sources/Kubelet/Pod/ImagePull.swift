@@ -1,0 +1,163 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The image of one container or image volume: looked for, pulled as its pull policy says, and backed off.
+struct ImagePull: Hashable, Sendable {
+    private enum State: Hashable {
+        case unknown, inspecting, pulling
+        case present(reference: String)
+        case failed(Failure, Recheck)
+    }
+
+    private struct Failure: Hashable {
+        var reason: WaitingReason
+        var retryAt: Instant
+        /// The moment at which `ErrImagePull` becomes `ImagePullBackOff`; nil for other reasons.
+        var backOffShownAt: Instant?
+    }
+
+    /// The look for an image that may have come by another way while its pull backs off.
+    private enum Recheck: Hashable {
+        case never, running
+        case due(Instant)
+    }
+
+    /// Only pulls back off: an image that is imported meanwhile is found within this time.
+    private static let recheckInterval = Duration.seconds(10)
+    private static let pullErrorShown = Duration.seconds(2)
+
+    /// The container's place in the pod, for events.
+    private let fieldPath: String
+    private var state = State.unknown
+    private var backOff = BackOff.kubernetes
+
+    init(fieldPath: String) {
+        self.fieldPath = fieldPath
+    }
+
+    var isInspecting: Bool { self.state == .inspecting }
+
+    /// The waiting reason of a container whose image cannot be had.
+    var problem: WaitingReason? { if case .failed(let failure, _) = self.state { failure.reason } else { nil } }
+
+    var dueMoments: [Instant?] {
+        guard case .failed(let failure, let recheck) = self.state else { return [] }
+        let recheckAt: Instant? = if case .due(let due) = recheck { due } else { nil }
+        return [failure.retryAt, failure.backOffShownAt, recheckAt]
+    }
+
+    /// The reference to create the container from; nil while it is not there, with the next step asked for.
+    mutating func ensure(for container: CoreV1.Container, now: Instant, into actions: inout [PodAction]) -> String? {
+        switch self.state {
+        case .present(let reference): return reference
+        case .inspecting, .pulling, .failed(_, .running): return nil
+        case .failed(let failure, let recheck) where failure.retryAt > now:
+            guard case .due(let due) = recheck, due <= now else { return nil }
+            self.state = .failed(failure, .running)
+        case .unknown, .failed:
+            if let problem = ImageName.problem(with: container.image) {
+                actions.append(self.warning(reason: "InspectFailed", message: problem))
+                self.fail(WaitingReason("InvalidImageName", problem), of: container, now: now, into: &actions)
+                return nil
+            }
+            self.state = .inspecting
+        }
+        actions.append(.inspectImage(container: container.name))
+        return nil
+    }
+
+    mutating func didInspect(
+        _ result: Result<PulledImage?, OperationError>,
+        for container: CoreV1.Container,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        switch self.state {
+        case .failed(let failure, .running) where (try? result.get()) == nil:
+            return self.state = .failed(failure, .due(now + Self.recheckInterval))
+        case .inspecting, .failed(_, .running): break
+        // The question was asked before `forget`.
+        case .unknown, .pulling, .present, .failed: return
+        }
+        switch result {
+        case .failure(let error):
+            let text = "Failed to inspect image \"\(container.image)\": \(error)"
+            actions.append(self.warning(reason: "InspectFailed", message: text))
+            self.fail(WaitingReason("ImageInspectError", text), of: container, now: now, into: &actions)
+        case .success(let found?) where container.imagePullPolicy != "Always":
+            self.state = .present(reference: found.reference)
+            let text = "Container image \"\(container.image)\" already present on machine"
+            actions.append(.event(.normal("Pulled", text, fieldPath: self.fieldPath)))
+        case .success where container.imagePullPolicy == "Never":
+            let text = "Container image \"\(container.image)\" is not present with pull policy of Never"
+            actions.append(self.warning(reason: "ErrImageNeverPull", message: text))
+            self.fail(WaitingReason("ErrImageNeverPull", text), of: container, now: now, into: &actions)
+        case .success:
+            self.state = .pulling
+            let text = "Pulling image \"\(container.image)\""
+            actions.append(.event(.normal("Pulling", text, fieldPath: self.fieldPath)))
+            actions.append(.pullImage(container: container.name))
+        }
+    }
+
+    mutating func didPull(
+        _ result: Result<PulledImage, OperationError>,
+        for container: CoreV1.Container,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        switch result {
+        case .success(let image):
+            self.state = .present(reference: image.reference)
+            self.resetBackOff()
+            let took = GoDuration.text(image.duration)
+            let text =
+                "Successfully pulled image \"\(container.image)\" in \(took) (\(took) including waiting). "
+                + "Image size: \(image.sizeBytes) bytes."
+            actions.append(.event(.normal("Pulled", text, fieldPath: self.fieldPath)))
+        case .failure(let error):
+            let text = "Failed to pull image \"\(container.image)\": \(error)"
+            actions.append(self.warning(reason: "Failed", message: text))
+            self.fail(WaitingReason("ErrImagePull", error.description), of: container, now: now, into: &actions)
+        }
+    }
+
+    /// Turns a failed pull into a back-off once it was to be seen for a moment.
+    mutating func showBackOff(for container: CoreV1.Container, now: Instant, into actions: inout [PodAction]) {
+        guard case .failed(let failure, let recheck) = self.state, let due = failure.backOffShownAt, due <= now,
+            failure.retryAt > now
+        else { return }
+        let text = "Back-off pulling image \"\(container.image)\""
+        let reason = WaitingReason("ImagePullBackOff", "\(text): ErrImagePull: \(failure.reason.message)")
+        self.state = .failed(Failure(reason: reason, retryAt: failure.retryAt), recheck)
+        actions.append(.event(.normal("BackOff", text, fieldPath: self.fieldPath)))
+        actions.append(self.warning(reason: "Failed", message: "Error: ImagePullBackOff"))
+    }
+
+    /// Has the next start look for the image again, as its pull policy wants.
+    mutating func forget() { self.state = .unknown }
+
+    mutating func resetBackOff() { self.backOff = .kubernetes }
+
+    private mutating func fail(
+        _ reason: WaitingReason,
+        of container: CoreV1.Container,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        self.backOff.advance(failure: now, now: now)
+        let failure = Failure(
+            reason: reason,
+            retryAt: self.backOff.retry(after: now) ?? now,
+            backOffShownAt: reason.reason == "ErrImagePull" ? now + Self.pullErrorShown : nil
+        )
+        let mayAppear = container.imagePullPolicy != "Always" && reason.reason != "InvalidImageName"
+        self.state = .failed(failure, mayAppear ? .due(now + Self.recheckInterval) : .never)
+        actions.append(self.warning(reason: "Failed", message: "Error: \(reason.reason)"))
+    }
+
+    private func warning(reason: String, message: String) -> PodAction {
+        .event(.warning(reason, message, fieldPath: self.fieldPath))
+    }
+}

@@ -1,0 +1,342 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The containers of a pod's spec: their images, their starts and restarts with CrashLoopBackOff, and their probes.
+struct PodContainers: Sendable {
+    /// The state of the machine's other parts that decisions rest on.
+    struct Facts {
+        let desired: DesiredPod
+        let observation: PodObservation
+        /// The status as last computed, or that of an earlier kubelet.
+        let status: CoreV1.PodStatus
+        let stops: ContainerStops
+    }
+
+    /// A running container that is to be stopped and started anew.
+    struct Restart {
+        var container: ObservedContainer
+        var message: String
+        /// A probe's own grace period.
+        var grace: Duration?
+    }
+
+    /// By container name.
+    private(set) var tracks: [String: ContainerTrack] = [:]
+    /// By container id, on the steady clock.
+    private var exitTimes: [String: Instant] = [:]
+
+    init(_ desired: DesiredPod) {
+        self.track(desired)
+        for container in desired.initContainers + desired.containers {
+            self.tracks[container.name]?.resources = container.resources
+        }
+    }
+
+    /// One of them is being created and started.
+    var isStarting: Bool { self.tracks.values.contains(where: \.isStarting) }
+
+    /// Adds the containers that are new in the spec.
+    mutating func track(_ desired: DesiredPod) {
+        for container in desired.initContainers {
+            self.track(container.name, as: container.restartPolicy == "Always" ? .sidecar : .initial)
+        }
+        for container in desired.containers { self.track(container.name, as: .main) }
+        for container in desired.ephemeralContainers { self.track(container.name, as: .ephemeral) }
+        for image in desired.imageVolumes { self.track(image.name, as: .volume) }
+    }
+
+    private mutating func track(_ name: String, as role: ContainerTrack.Role) {
+        self.tracks[name, default: ContainerTrack(name: name, role: role)].role = role
+    }
+
+    /// Brings exit times and probes in line with what runs.
+    /// - Parameter wallLead: the lead of the runtime's clock over the steady one.
+    mutating func sync(with facts: Facts, wallLead: Duration, now: Instant) {
+        func steady(_ moment: Instant) -> Instant { min(moment - wallLead, now) }
+        let exits = facts.observation.containers.filter { $0.state == .exited }.map { container in
+            (container.id, self.exitTimes[container.id] ?? steady(container.finishedAt ?? container.createdAt))
+        }
+        self.exitTimes = Dictionary(exits) { first, _ in first }
+        for container in facts.desired.initContainers + facts.desired.containers {
+            guard let track = self.tracks[container.name] else { continue }
+            guard let latest = facts.observation.latest(container.name), latest.state == .running else {
+                self.tracks[container.name]?.probes = nil
+                continue
+            }
+            guard track.probes?.containerID != latest.id, !track.isStarting else { continue }
+            let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
+            let old = statuses.first { $0.containerID.hasSuffix(latest.id) }
+            let startedAt = latest.startedAt.map(steady) ?? now
+            self.tracks[container.name]?.probes = ContainerProbes(
+                container,
+                id: latest.id,
+                startedAt: startedAt,
+                wasStarted: old?.started ?? false,
+                wasReady: old?.ready ?? false
+            )
+        }
+    }
+
+    func lifecycle(given facts: Facts) -> PodLifecycle {
+        PodLifecycle(
+            initContainers: facts.desired.initContainers,
+            containers: facts.desired.containers,
+            ephemeralContainers: facts.desired.ephemeralContainers,
+            restartPolicy: facts.desired.restartPolicy,
+            observation: facts.observation,
+            startedSidecars: Set(self.tracks.filter { $0.value.probes?.isStarted == true }.keys)
+        )
+    }
+
+    /// The moments at which a retry or a probe is due.
+    func dueMoments(in observation: PodObservation?, now: Instant) -> [Instant?] {
+        var moments: [Instant?] = []
+        for (name, track) in self.tracks {
+            moments += [track.retryAt, track.probes?.nextRun]
+            moments += track.image.dueMoments
+            if let latest = observation?.latest(name), latest.state == .exited, !track.isStarting {
+                moments.append(track.crashBackOff.retry(after: self.exitTimes[latest.id] ?? now))
+            }
+        }
+        return moments
+    }
+
+    // MARK: Starts
+
+    /// Starts one after the other, in the given order: a postStart hook holds back those that come after it.
+    mutating func startNext(
+        of containers: [CoreV1.Container],
+        in sandbox: ObservedSandbox,
+        given facts: Facts,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        for container in containers {
+            guard self.start(container, in: sandbox, given: facts, now: now, into: &actions) == .moveOn else { return }
+        }
+    }
+
+    private enum StartStep { case moveOn, hold }
+
+    private mutating func start(
+        _ container: CoreV1.Container,
+        in sandbox: ObservedSandbox,
+        given facts: Facts,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) -> StartStep {
+        let name = container.name
+        guard let track = self.tracks[name] else { return .moveOn }
+        let latest = facts.observation.latest(name)
+        if let retryAt = track.retryAt, retryAt > now { return .moveOn }
+        if let latest, facts.stops.contains(latest.id) { return .moveOn }
+        if let latest, latest.sandboxID == sandbox.id, latest.state == .exited,
+            self.isBackingOff(after: latest, in: facts.desired.pod, now: now, into: &actions)
+        {
+            return .moveOn
+        }
+        var images: [String: String] = [:]
+        for image in [container] + facts.desired.imageVolumes(of: container) {
+            images[image.name] = self.tracks[image.name]?.image.ensure(for: image, now: now, into: &actions)
+            guard images[image.name] == nil else { continue }
+            guard let reason = self.tracks[image.name]?.image.problem else { return .hold }
+            if image.name != name { self.tracks[name]?.problem = reason }
+            return .moveOn
+        }
+        self.tracks[name]?.isStarting = true
+        self.tracks[name]?.retryAt = nil
+        self.tracks[name]?.resources = container.resources
+        if let latest, latest.state == .exited {
+            self.tracks[name]?.crashBackOff.advance(failure: self.exitTimes[latest.id] ?? now, now: now)
+        }
+        let known = facts.observation.containers.filter { $0.name == name }
+        let stale = known.filter { $0.state == .created || $0.state == .unknown }
+        let restartCount = Self.restartCount(of: name, given: facts)
+        let request = StartRequest(
+            name: name,
+            sandboxID: sandbox.id,
+            attempt: known.map(\.attempt.next).max() ?? UInt32(clamping: restartCount),
+            restartCount: restartCount,
+            images: images,
+            replacing: stale.map(\.id)
+        )
+        actions.append(.startContainer(request))
+        return .hold
+    }
+
+    /// The restart count of the next container of a name.
+    private static func restartCount(of name: String, given facts: Facts) -> Int32 {
+        if let latest = facts.observation.containers.first(where: { $0.name == name }) {
+            return latest.state == .created ? latest.restartCount : latest.restartCount.next
+        }
+        let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
+        guard let old = statuses.first(where: { $0.name == name }) else { return 0 }
+        return old.containerID.isEmpty ? old.restartCount : old.restartCount.next
+    }
+
+    private mutating func isBackingOff(
+        after latest: ObservedContainer,
+        in pod: CoreV1.Pod,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) -> Bool {
+        let name = latest.name
+        guard let track = self.tracks[name] else { return false }
+        let failure = self.exitTimes[latest.id] ?? now
+        guard let retryAt = track.crashBackOff.retry(after: failure), retryAt > now else {
+            if track.problem?.reason == "CrashLoopBackOff" { self.tracks[name]?.problem = nil }
+            return false
+        }
+        let id = "\(pod.metadata.name)_\(pod.metadata.namespace)(\(pod.metadata.uid))"
+        let delay = GoDuration.text(track.crashBackOff.current)
+        let text = "back-off \(delay) restarting failed container=\(name) pod=\(id)"
+        self.tracks[name]?.problem = WaitingReason("CrashLoopBackOff", text)
+        if track.announcedCrash != latest.id {
+            self.tracks[name]?.announcedCrash = latest.id
+            let message = "Back-off restarting failed container \(name) in pod \(id)"
+            actions.append(.event(.warning("BackOff", message, fieldPath: track.fieldPath)))
+        }
+        return true
+    }
+
+    mutating func didStart(
+        _ name: String,
+        wasCreated: Bool,
+        failure: StartFailure?,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        guard var track = self.tracks[name] else { return }
+        let path = track.fieldPath
+        track.isStarting = false
+        if wasCreated {
+            actions.append(.event(.normal("Created", "Created container: \(name)", fieldPath: path)))
+        }
+        if let failure {
+            track.problem = WaitingReason(failure.stage.rawValue, failure.message)
+            track.retryAt = now + .seconds(10)
+        } else {
+            track.problem = nil
+            track.retryAt = nil
+        }
+        switch failure?.stage {
+        case nil:
+            track.image.forget()
+            track.image.resetBackOff()
+            actions.append(.event(.normal("Started", "Started container \(name)", fieldPath: path)))
+        case .postStart:
+            track.image.forget()
+            actions.append(.event(.normal("Started", "Started container \(name)", fieldPath: path)))
+            actions.append(.event(.warning("FailedPostStartHook", failure?.message ?? "", fieldPath: path)))
+        case .config, .create, .run:
+            actions.append(.event(.warning("Failed", "Error: \(failure?.message ?? "")", fieldPath: path)))
+            // The images of volumes may be gone.
+            for (volume, other) in self.tracks where other.role == .volume { self.tracks[volume]?.image.forget() }
+        }
+        self.tracks[name] = track
+    }
+
+    /// A ConfigMap, Secret or Service changed, so a start that failed for want of it may work now.
+    mutating func retryConfigErrors(now: Instant) {
+        for (name, track) in self.tracks where track.problem?.reason == StartFailure.Stage.config.rawValue {
+            self.tracks[name]?.retryAt = now
+        }
+    }
+
+    // MARK: Images
+
+    mutating func updateImage(of name: String, _ change: (inout ImagePull) -> Void) {
+        guard let index = self.tracks.index(forKey: name) else { return }
+        change(&self.tracks.values[index].image)
+    }
+
+    mutating func showImageBackOffs(of desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
+        let containers = desired.initContainers + desired.containers + desired.ephemeralContainers
+        for container in containers + desired.imageVolumes {
+            self.tracks[container.name]?.image.showBackOff(for: container, now: now, into: &actions)
+        }
+    }
+
+    // MARK: Probes
+
+    mutating func runProbes(given facts: Facts, now: Instant, into actions: inout [PodAction]) {
+        for container in facts.desired.initContainers + facts.desired.containers {
+            guard var probes = self.tracks[container.name]?.probes, !facts.stops.contains(probes.containerID) else {
+                continue
+            }
+            for kind in probes.begin(now: now) {
+                actions.append(.probe(container: container.name, id: probes.containerID, kind))
+            }
+            self.tracks[container.name]?.probes = probes
+        }
+    }
+
+    mutating func didProbe(
+        _ kind: ProbeKind,
+        of name: String,
+        id: String,
+        with outcome: ProbeOutcome,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        guard var track = self.tracks[name], track.probes?.containerID == id else { return }
+        track.probes?.finish(kind, outcome, now: now)
+        self.tracks[name] = track
+        let path = track.fieldPath
+        switch outcome {
+        case .success: break
+        case .failure(let text):
+            let message = "\(kind.rawValue) probe failed: \(text)"
+            actions.append(.event(.warning("Unhealthy", message, fieldPath: path)))
+        case .error(let text):
+            let message = "\(kind.rawValue) probe errored: \(text)"
+            actions.append(.event(.warning("Unhealthy", message, fieldPath: path)))
+        }
+    }
+
+    // MARK: Running containers
+
+    /// The containers that a probe has given up or whose spec changed.
+    func restarts(given facts: Facts) -> [Restart] {
+        (facts.desired.initContainers + facts.desired.containers).compactMap { container in
+            guard let (latest, track) = self.running(container.name, given: facts) else { return nil }
+            if let kind = track.probes?.deadly, track.probes?.containerID == latest.id {
+                let text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe, will be restarted"
+                let probe = kind == .startup ? container.startupProbe : container.livenessProbe
+                let grace = probe?.terminationGracePeriodSeconds.map { Duration.wished(seconds: $0) }
+                return Restart(container: latest, message: text, grace: grace)
+            }
+            guard !latest.hash.isEmpty, latest.hash != ContainerHash.of(container) else { return nil }
+            let text = "Container \(container.name) definition changed, will be restarted"
+            return Restart(container: latest, message: text)
+        }
+    }
+
+    /// The containers that have other resources than were allocated to them, in order.
+    func resizes(given facts: Facts) -> [PodResize.Change] {
+        (facts.desired.initContainers + facts.desired.containers).compactMap { container in
+            guard let (latest, track) = self.running(container.name, given: facts), let given = track.resources else {
+                return nil
+            }
+            return PodResize.Change(of: latest, from: given, to: container)
+        }
+    }
+
+    mutating func didResize(to given: [String: CoreV1.ResourceRequirements]) {
+        for (name, resources) in given { self.tracks[name]?.resources = resources }
+    }
+
+    /// The container of a name, if it runs and is neither being started nor being stopped.
+    private func running(_ name: String, given facts: Facts) -> (ObservedContainer, ContainerTrack)? {
+        guard let latest = facts.observation.latest(name), latest.state == .running,
+            !facts.stops.contains(latest.id), let track = self.tracks[name], !track.isStarting
+        else { return nil }
+        return (latest, track)
+    }
+}
+
+extension FixedWidthInteger {
+    /// Counts on; anybody may write a status, so a count may be the last that there is.
+    var next: Self { self == .max ? self : self + 1 }
+}

@@ -1,0 +1,88 @@
+internal import Core
+
+/// The mounting of a pod's volumes: once before the sandbox, and again whenever their content is out of date.
+struct PodVolumes: Sendable {
+    private enum State {
+        case unmounted, mounting
+        /// With the moment at which a token in them is to be renewed.
+        case mounted(refreshAt: Instant?)
+        case failed(retryAt: Instant)
+    }
+
+    /// One mount runs at a time; a request that comes meanwhile has it repeated.
+    private enum Mount { case none, running, toRepeat }
+
+    private static let backOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
+
+    private var state = State.unmounted
+    private var mount = Mount.none
+    /// The downward API values that the volumes show, or will when they are made.
+    private var texts: [String?] = []
+    private var backOff = Self.backOff
+
+    var isMounted: Bool { if case .mounted = self.state { true } else { false } }
+
+    /// Volumes are being made or renewed.
+    var isMounting: Bool { self.mount != .none }
+
+    var nextDue: Instant? {
+        switch self.state {
+        case .unmounted, .mounting: nil
+        case .mounted(let refreshAt): refreshAt
+        case .failed(let retryAt): retryAt
+        }
+    }
+
+    mutating func plan(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
+        switch self.state {
+        case .unmounted: self.state = .mounting
+        case .failed(let retryAt) where retryAt <= now: self.state = .mounting
+        case .mounted(let refreshAt?) where refreshAt <= now: self.state = .mounted(refreshAt: nil)
+        // Labels and annotations of a running pod may change, and what it may use.
+        case .mounted where self.texts != desired.volumeTexts: break
+        case .mounting, .mounted, .failed: return
+        }
+        self.requestMount(for: desired, into: &actions)
+    }
+
+    /// A ConfigMap or Secret changed: volumes are renewed, and those that failed for want of it may work now.
+    mutating func refresh(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
+        if case .failed = self.state { self.state = .failed(retryAt: now) }
+        // Volumes that are being made may have been given what was there before.
+        if self.isMounted || self.isMounting { self.requestMount(for: desired, into: &actions) }
+    }
+
+    /// - Parameter desired: nil for a pod that terminates, whose volumes are not renewed.
+    mutating func didMount(
+        _ result: Result<Instant?, OperationError>,
+        for desired: DesiredPod?,
+        now: Instant,
+        into actions: inout [PodAction]
+    ) {
+        let isOutdated = self.mount == .toRepeat
+        self.mount = .none
+        if isOutdated, let desired { self.requestMount(for: desired, into: &actions) }
+        switch result {
+        case .success(let refreshAt):
+            self.state = .mounted(refreshAt: refreshAt)
+            self.backOff = Self.backOff
+        case .failure(let error):
+            self.backOff.advance(failure: now, now: now)
+            self.state = .failed(retryAt: self.backOff.retry(after: now) ?? now)
+            actions.append(.event(.warning("FailedMount", error.description)))
+        }
+    }
+
+    mutating func unmount(into actions: inout [PodAction]) {
+        guard self.isMounted else { return }
+        self.state = .unmounted
+        actions.append(.unmountVolumes)
+    }
+
+    private mutating func requestMount(for desired: DesiredPod, into actions: inout [PodAction]) {
+        guard self.mount == .none else { return self.mount = .toRepeat }
+        self.mount = .running
+        self.texts = desired.volumeTexts
+        actions.append(.mountVolumes)
+    }
+}
