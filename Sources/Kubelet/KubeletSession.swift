@@ -7,7 +7,10 @@ internal import Wire
 
 /// All parts of a running kubelet, put together.
 final class KubeletSession: Sendable {
+    private let context: KubeletContext
     private let tools: PodTools
+    private let pressure = NodePressureBoard()
+    private let shutdown = ShutdownBoard()
     private let pods: PodManager
     private let cluster: ClusterParts?
     private let machine: MachineFacts
@@ -68,14 +71,17 @@ final class KubeletSession: Sendable {
             let writer = try configuration.cgroupDriver.writer()
             cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger)
         }
-        self.tools = PodTools(
+        self.context = KubeletContext(
             cri: cri,
-            cluster: pods,
             configuration: configuration,
             node: node,
             system: LinuxSystemCalls(),
             clock: clock,
-            logger: logger,
+            logger: logger
+        )
+        self.tools = PodTools(
+            context: self.context,
+            cluster: pods,
             resources: try ResourceManager(configuration, logger: logger),
             csi: CSIMounter(
                 drivers: CSIDrivers(logger: logger) { [client] name, info in
@@ -88,57 +94,57 @@ final class KubeletSession: Sendable {
                 root: configuration.rootDirectory
             ),
             cgroups: cgroups,
-            users: UserNamespaces(configuration),
-            sysctls: try SysctlAllowList(unsafe: configuration.allowedUnsafeSysctls)
+            users: UserNamespaces(configuration)
         )
-        self.pods = PodManager(tools: self.tools, references: self.cluster?.references)
+        let admission = PodAdmission(
+            context: self.context,
+            cluster: pods,
+            pressure: self.pressure,
+            shutdown: self.shutdown,
+            sysctls: try SysctlAllowList(unsafe: configuration.allowedUnsafeSysctls),
+            resources: self.tools.resources
+        )
+        self.pods = PodManager(tools: self.tools, admission: admission, references: self.cluster?.references)
     }
 
     func run() async throws {
         try await self.tools.cgroups?.start()
-        let server = try KubeletServing(tools: self.tools, pods: self.pods, client: self.cluster?.client)
+        let server = try self.makeServer()
         let port = try await server?.bind() ?? 0
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("pods") { await self.pods.run() }
             group.addPart("runtime watcher") {
-                await RuntimeWatcher(cri: self.tools.cri, pods: self.pods, logger: self.tools.logger).run()
+                await RuntimeWatcher(cri: self.context.cri, pods: self.pods, logger: self.context.logger).run()
             }
-            group.addPart("log rotation") { await LogRotator(tools: self.tools).run() }
+            group.addPart("log rotation") { await LogRotator(context: self.context).run() }
             group.addPart("container collection") {
-                await ContainerCollector(tools: self.tools, pods: self.pods).run()
+                await ContainerCollector(context: self.context, pods: self.pods).run()
             }
-            group.addPart("volume expansion") { await VolumeExpander(tools: self.tools, pods: self.pods).run() }
+            group.addPart("volume expansion") {
+                await VolumeExpander(
+                    context: self.context,
+                    cluster: self.tools.cluster,
+                    csi: self.tools.csi,
+                    pods: self.pods
+                ).run()
+            }
             if let cgroups = self.tools.cgroups {
-                let enforcer = NodeEnforcer(configuration: self.tools.configuration, cgroups: cgroups) {
-                    self.cluster?.recorder.record(self.tools.node.reference, $0, reason: $1, message: $2)
+                let enforcer = NodeEnforcer(configuration: self.context.configuration, cgroups: cgroups) {
+                    self.cluster?.recorder.record(self.context.node.reference, $0, reason: $1, message: $2)
                 }
                 // The only one that is done some day.
                 group.addTask { try await enforcer.run() }
             }
-            let images = ImageCollector(tools: self.tools)
-            group.addPart("image collection") { await images.run() }
-            let eviction = EvictionManager(
-                tools: self.tools,
-                pods: self.pods,
-                images: images,
-                recorder: self.cluster?.recorder
-            )
-            group.addPart("eviction") { await eviction.run() }
-            if let delay = self.shutdownDelay {
-                let source = LogindSource(delay: delay, logger: self.tools.logger)
-                group.addPart("shutdown manager") {
-                    await ShutdownManager(tools: self.tools, pods: self.pods, source: source).run()
-                }
-            }
+            self.guardNode(in: &group)
             self.serveResources(in: &group)
             if let server { group.addPart("server") { try await server.run() } }
-            if let health = try HealthServer(self.tools.configuration, logger: self.tools.logger) {
+            if let health = try HealthServer(self.context.configuration, logger: self.context.logger) {
                 group.addPart("health server") { try await health.run() }
             }
-            if let path = self.tools.configuration.podManifestPath {
+            if let path = self.context.configuration.podManifestPath {
                 let source = StaticPodSource(
                     path: path,
-                    tools: self.tools,
+                    context: self.context,
                     pods: self.pods,
                     client: self.cluster?.client,
                     cluster: self.cluster?.api
@@ -157,14 +163,46 @@ final class KubeletSession: Sendable {
         }
     }
 
+    private func makeServer() throws -> KubeletServing? {
+        let provider = StatsProvider(context: self.context, csi: self.tools.csi, counters: self.tools.counters)
+        let client = self.cluster?.client
+        return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
+    }
+
+    /// Starts image garbage collection, eviction and graceful node shutdown.
+    private func guardNode(in group: inout ThrowingTaskGroup<Void, any Error>) {
+        let images = ImageCollector(context: self.context)
+        group.addPart("image collection") { await images.run() }
+        let eviction = EvictionManager(
+            context: self.context,
+            pressure: self.pressure,
+            pods: self.pods,
+            images: images,
+            recorder: self.cluster?.recorder
+        )
+        group.addPart("eviction") { await eviction.run() }
+        if let delay = self.shutdownDelay {
+            let source = LogindSource(delay: delay, logger: self.context.logger)
+            group.addPart("shutdown manager") {
+                await ShutdownManager(
+                    context: self.context,
+                    shutdown: self.shutdown,
+                    news: self.tools.news,
+                    pods: self.pods,
+                    source: source
+                ).run()
+            }
+        }
+    }
+
     /// Starts what gives out devices and CPUs.
     private func serveResources(in group: inout ThrowingTaskGroup<Void, any Error>) {
         guard let resources = self.tools.resources else { return }
         group.addPart("device manager") { try await resources.devices.run() }
         let registry = PluginRegistry(
-            directory: "\(self.tools.configuration.rootDirectory)/plugins_registry",
+            directory: "\(self.context.configuration.rootDirectory)/plugins_registry",
             handlers: [resources.devices.handler] + [self.tools.csi?.drivers.handler].compactMap(\.self),
-            logger: self.tools.logger
+            logger: self.context.logger
         )
         group.addPart("plugin registry") { await registry.run() }
         if let drivers = self.tools.csi?.drivers {
@@ -172,13 +210,13 @@ final class KubeletSession: Sendable {
         }
         guard let cpus = resources.cpus else { return }
         group.addPart("CPU reconciler") {
-            await CPUReconciler(tools: self.tools, pods: self.pods, cpus: cpus).run()
+            await CPUReconciler(context: self.context, pods: self.pods, cpus: cpus).run()
         }
     }
 
     /// How long the machine's shutdown is to be held up; nil when it is not.
     private var shutdownDelay: Duration? {
-        let periods = self.tools.configuration.shutdownPeriods
+        let periods = self.context.configuration.shutdownPeriods
         return periods.isEmpty ? nil : periods.reduce(.zero) { $0 + $1.duration }
     }
 
@@ -188,7 +226,7 @@ final class KubeletSession: Sendable {
         port: Int,
         in group: inout ThrowingTaskGroup<Void, any Error>
     ) throws {
-        let name = self.tools.node.name
+        let name = self.context.node.name
         let podInformer = try cluster.informers.informer(
             CoreV1.Pod.self,
             fieldSelector: "spec.nodeName=\(name)"
@@ -197,12 +235,16 @@ final class KubeletSession: Sendable {
         let lease = NodeLease(
             client: cluster.client,
             nodeName: name,
-            clock: self.tools.clock,
-            logger: self.tools.logger
+            clock: self.context.clock,
+            logger: self.context.logger
         )
         let reporter = NodeReporter(
             client: cluster.client,
-            tools: self.tools,
+            context: self.context,
+            pressure: self.pressure,
+            shutdown: self.shutdown,
+            news: self.tools.news,
+            resources: self.tools.resources,
             machine: self.machine,
             runtimeVersion: self.runtimeVersion,
             recorder: cluster.recorder,
@@ -221,7 +263,7 @@ final class KubeletSession: Sendable {
             await cluster.references.run { self.pods.referencesChanged(uids: $0) }
         }
         group.addPart("clock watcher") {
-            await self.tools.clockWatcher.run {
+            await self.context.clockWatcher.run {
                 self.pods.referencesChanged(uids: Set(self.pods.pods.map(\.metadata.uid)))
             }
         }

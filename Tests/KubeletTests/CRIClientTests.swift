@@ -28,9 +28,9 @@ struct CRIClientTests {
             CRI.StatusResponse { $0.status.conditions = [CRI.RuntimeCondition { $0.type = "RuntimeReady" }] }
         }
         try await TestRuntime.run(router) { tools in
-            let version = await Self.complaint { _ = try await tools.cri.version() }
+            let version = await Self.complaint { _ = try await tools.context.cri.version() }
             #expect(version.hasPrefix("not all fields are set in VersionResponse"))
-            let status = await Self.complaint { _ = try await tools.cri.status() }
+            let status = await Self.complaint { _ = try await tools.context.cri.status() }
             #expect(status == "RuntimeReady or NetworkReady condition are not set")
         }
     }
@@ -41,9 +41,11 @@ struct CRIClientTests {
         router.register(CRI.RuntimeService.exec) { _, _ in CRI.ExecResponse() }
         try await TestRuntime.run(router) { tools in
             let config = CRI.PodSandboxConfig { $0.metadata.name = "p" }
-            let sandbox = await Self.complaint { _ = try await tools.cri.runPodSandbox(config) }
+            let sandbox = await Self.complaint { _ = try await tools.context.cri.runPodSandbox(config) }
             #expect(sandbox == "PodSandboxId is not set for sandbox \"p\"")
-            #expect(await Self.complaint { _ = try await tools.cri.exec(CRI.ExecRequest()) } == "URL is not set")
+            #expect(
+                await Self.complaint { _ = try await tools.context.cri.exec(CRI.ExecRequest()) } == "URL is not set"
+            )
         }
     }
 }

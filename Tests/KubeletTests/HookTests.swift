@@ -18,8 +18,8 @@ struct HookTests {
         var pod = makePod("c")
         pod.status.podIPs = [CoreV1.PodIP { $0.ip = "127.0.0.1" }]
         let machine = PodMachine(pod: pod, node: SimulatedPod.node, now: Instant(nanosecondsSinceEpoch: 0))
-        let operation = PodOperation(runner: PodRunner(pod, tools: tools), snapshot: PodSnapshot(machine))
-        return await HookRunner(operation: operation).run(hook, of: pod.spec.containers[0], id: "c1", timeout: timeout)
+        let operation = PodOperation(tools: tools, shared: .init(), snapshot: PodSnapshot(machine))
+        return await operation.hooks.run(hook, of: pod.spec.containers[0], id: "c1", timeout: timeout)
     }
 
     private static func isSuccess(_ result: Result<Void, OperationError>) -> Bool {
@@ -89,7 +89,7 @@ struct HookTests {
             return CRI.StopContainerResponse()
         }
         try await TestRuntime.run(router) { tools in
-            try await tools.cri.stopContainer("c1", grace: .wished(seconds: .max))
+            try await tools.context.cri.stopContainer("c1", grace: .wished(seconds: .max))
         }
         #expect(asked.withLock { $0 } == [1_000_000_000])
     }

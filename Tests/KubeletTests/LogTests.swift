@@ -108,7 +108,7 @@ struct LogTests {
             var machine = PodMachine(pod: pod, node: SimulatedPod.node, now: now)
             _ = machine.handle(.desired(pod), now: now, wall: now)
             _ = machine.handle(.observed(.success(PodObservation(containers: [container]))), now: now, wall: now)
-            let operation = PodOperation(runner: PodRunner(pod, tools: tools), snapshot: PodSnapshot(machine))
+            let operation = PodOperation(tools: tools, shared: .init(), snapshot: PodSnapshot(machine))
             _ = await operation.perform(.removeContainers(ids: ["c1"]))
         }
         #expect(try Files.names(in: root) == ["10.log", "2.log"])

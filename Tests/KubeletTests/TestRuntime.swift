@@ -21,15 +21,14 @@ enum TestRuntime {
 
     private static func tools(_ cri: CRIClient) -> PodTools {
         let configuration = Kubelet.Configuration(nodeName: "node-1", nodeIPs: [], runtimeSocketPath: "")
-        return PodTools(
+        let context = KubeletContext(
             cri: cri,
-            cluster: NoCluster(),
             configuration: configuration,
             node: SimulatedPod.node,
             system: RecordingSystemCalls(),
             clock: SystemWallClock(),
-            logger: ContainerListener.logger,
-            users: UserNamespaces(configuration)
+            logger: ContainerListener.logger
         )
+        return PodTools(context: context, cluster: NoCluster(), users: UserNamespaces(configuration))
     }
 }

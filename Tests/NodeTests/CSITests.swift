@@ -254,7 +254,12 @@ import Wire
             let pod = kubelet.pod("a", "sleep 60") { Self.mount(&$0) }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-            let expander = VolumeExpander(tools: kubelet.tools, pods: kubelet.pods)
+            let expander = VolumeExpander(
+                context: kubelet.context,
+                cluster: kubelet.cluster,
+                csi: kubelet.tools.csi,
+                pods: kubelet.pods
+            )
             await expander.expand()
             #expect(!driver.calls.contains { $0.hasPrefix("expand") }, "its controller has not made it larger yet")
             cluster.state.withLock { $0.volumes["claim"]?.spec.capacity = ["storage": large] }
@@ -267,7 +272,9 @@ import Wire
             let event = "MountVolume.NodeExpandVolume succeeded for volume \"pv\" node-1"
             #expect(cluster.state.withLock { $0.events }.contains("FileSystemResizeSuccessful: " + event))
 
-            let metrics = try #require(await KubeletMetrics(tools: kubelet.tools, pods: kubelet.pods).text([]))
+            let metrics = try #require(
+                await KubeletMetrics(context: kubelet.context, provider: kubelet.provider, pods: kubelet.pods).text([])
+            )
             let labels = #"{namespace="default",persistentvolumeclaim="claim"}"#
             for (name, value) in [("used_bytes", 600), ("available_bytes", 400), ("inodes_used", 6)] {
                 #expect(metrics.contains("\nkubelet_volume_stats_\(name)\(labels) \(value)\n"))

@@ -58,7 +58,7 @@ struct ContainerdTests {
                 #expect(try await kubelet.log(pod) == "hello\n")
                 try await kubelet.delete(pod)
                 #expect(cluster.state.withLock { $0.statuses[pod.metadata.uid]?.phase } == "Succeeded")
-                #expect(try await kubelet.tools.cri.listPodSandboxes().isEmpty)
+                #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
             }
         }
     }

@@ -20,12 +20,12 @@ import Wire
                 _ = try await kubelet.wait(for: evicted) { $0.phase == "Failed" }
                 _ = try await kubelet.wait(for: done) { $0.phase == "Succeeded" }
 
-                let collector = ContainerCollector(tools: kubelet.tools, pods: kubelet.pods)
+                let collector = ContainerCollector(context: kubelet.context, pods: kubelet.pods)
                 /// The pods that the runtime still has, once there are so few; their sandboxes may be about to stop.
                 func left(_ count: Int, isShort: Bool) async throws -> [String] {
                     for _ in 0..<400 {
                         await collector.collect(isShort: isShort)
-                        let sandboxes = try await kubelet.tools.cri.listPodSandboxes()
+                        let sandboxes = try await kubelet.context.cri.listPodSandboxes()
                         if sandboxes.count <= count { return sandboxes.map(\.metadata.name) }
                         try await ContinuousClock().sleep(for: .milliseconds(25))
                     }
@@ -35,7 +35,7 @@ import Wire
                 #expect(try Files.names(in: runtime.scratch + "/logs") == ["default_done_uid-done"])
                 #expect(try await kubelet.log(done) == "done\n")
                 #expect(try await left(0, isShort: true).isEmpty)
-                #expect(try await kubelet.tools.cri.listContainers().isEmpty)
+                #expect(try await kubelet.context.cri.listContainers().isEmpty)
                 #expect(kubelet.pods.pod(uid: done.metadata.uid)?.status.phase == "Succeeded")
                 for pod in [done, evicted] { try await kubelet.delete(pod) }
             }

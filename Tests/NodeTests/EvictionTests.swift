@@ -11,9 +11,10 @@ import Wire
 @Suite(asRoot, .serialized) struct EvictionTests {
     private static func manager(_ kubelet: KubeletFixture) -> EvictionManager {
         EvictionManager(
-            tools: kubelet.tools,
+            context: kubelet.context,
+            pressure: kubelet.pressure,
             pods: kubelet.pods,
-            images: ImageCollector(tools: kubelet.tools),
+            images: ImageCollector(context: kubelet.context),
             recorder: nil
         )
     }
@@ -101,7 +102,7 @@ import Wire
                     kubelet.pods.update(pod)
                     _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 }
-                let reader = PodUsageReader(tools: kubelet.tools)
+                let reader = PodUsageReader(context: kubelet.context)
                 for _ in 0..<400 {
                     let usage = await reader.read([], withFiles: false)
                     if usage[greedy.metadata.uid].map({ $0.memoryBytes > 30 << 20 }) ?? false { break }
@@ -110,7 +111,7 @@ import Wire
                 let manager = Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
-                #expect(kubelet.tools.pressure.pressures == [.memory])
+                #expect(kubelet.pressure.pressures == [.memory])
                 let status = try await kubelet.wait(for: greedy) { $0.phase == "Failed" }
                 #expect(status.reason == "Evicted")
                 #expect(status.message.hasPrefix("The node was low on resource: memory. Threshold quantity: 1000Ti, "))

@@ -20,7 +20,7 @@ import Wire
                 kubelet.pods.remove(uid: pod.metadata.uid)
                 try await kubelet.waitUntilForgotten(pod)
                 #expect(!kubelet.pods.knows(uid: pod.metadata.uid))
-                #expect(try await kubelet.tools.cri.listPodSandboxes().isEmpty)
+                #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
             }
         }
     }

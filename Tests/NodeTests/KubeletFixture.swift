@@ -102,7 +102,11 @@ struct KubeletFixture {
     let cluster: Cluster
     let pods: PodManager
     let tools: PodTools
-    let configuration: Kubelet.Configuration
+    let pressure: NodePressureBoard
+    let provider: StatsProvider
+
+    var context: KubeletContext { self.tools.context }
+    var configuration: Kubelet.Configuration { self.context.configuration }
 
     /// Runs a kubelet's pods for as long as the body does; what runs then goes on running.
     static func run(
@@ -136,25 +140,38 @@ struct KubeletFixture {
             )
             try await cgroups?.start()
         }
-        let tools = PodTools(
+        let context = KubeletContext(
             cri: cri,
-            cluster: cluster,
             configuration: configuration,
             node: NodeFacts(name: "node-1", ips: ["127.0.0.1"], runtimeName: version.runtimeName),
             system: LinuxSystemCalls(),
             clock: SystemWallClock(),
-            logger: RuntimeFixture.logger,
+            logger: RuntimeFixture.logger
+        )
+        let tools = PodTools(
+            context: context,
+            cluster: cluster,
             resources: resources,
             csi: csi,
             cgroups: cgroups,
             users: UserNamespaces(configuration)
         )
-        let pods = PodManager(tools: tools, references: nil)
+        let pressure = NodePressureBoard()
+        let admission = PodAdmission(
+            context: context,
+            cluster: cluster,
+            pressure: pressure,
+            shutdown: ShutdownBoard(),
+            sysctls: SysctlAllowList(),
+            resources: resources
+        )
+        let provider = StatsProvider(context: context, csi: csi, counters: tools.counters)
+        let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }
-            group.addTask { await RuntimeWatcher(cri: tools.cri, pods: pods, logger: tools.logger).run() }
+            group.addTask { await RuntimeWatcher(cri: cri, pods: pods, logger: context.logger).run() }
             try await body(
-                KubeletFixture(cluster: cluster, pods: pods, tools: tools, configuration: configuration)
+                KubeletFixture(cluster: cluster, pods: pods, tools: tools, pressure: pressure, provider: provider)
             )
             group.cancelAll()
         }
@@ -197,7 +214,7 @@ struct KubeletFixture {
     /// Asks for the pod's deletion and suspends until nothing of it is left.
     func delete(_ pod: CoreV1.Pod) async throws {
         var pod = pod
-        pod.metadata.deletionTimestamp = MetaV1.Time(self.tools.clock.now())
+        pod.metadata.deletionTimestamp = MetaV1.Time(self.context.clock.now())
         pod.metadata.deletionGracePeriodSeconds = 1
         self.pods.update(pod)
         try await self.waitUntilForgotten(pod)

@@ -52,8 +52,8 @@ import Wire
                 #expect(cluster.state.withLock { $0.deleted } == [pod.metadata.uid])
                 #expect(cluster.state.withLock { $0.statuses[pod.metadata.uid]?.phase } == "Succeeded")
                 #expect(!Files.exists(PodPaths(kubelet.configuration, pod.metadata).root))
-                #expect(try await kubelet.tools.cri.listPodSandboxes().isEmpty)
-                #expect(try await kubelet.tools.cri.listContainers().isEmpty)
+                #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
+                #expect(try await kubelet.context.cri.listContainers().isEmpty)
             }
         }
     }
@@ -137,7 +137,7 @@ import Wire
                 for _ in 0..<400 where (try? Files.read(directory + "/0.log"))?.count ?? 0 <= 4096 {
                     try await ContinuousClock().sleep(for: .milliseconds(25))
                 }
-                await LogRotator(tools: kubelet.tools).rotateAll()
+                await LogRotator(context: kubelet.context).rotateAll()
                 #expect(try Files.names(in: directory).count == 2)
                 // The container goes on in a new file.
                 for _ in 0..<400 where (try? Files.read(directory + "/0.log"))?.isEmpty ?? true {
@@ -167,7 +167,7 @@ import Wire
                     state.runtimeClasses["own"] = NodeV1.RuntimeClass { $0.handler = "martlet" }
                 }
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                let sandboxes = try await kubelet.tools.cri.listPodSandboxes()
+                let sandboxes = try await kubelet.context.cri.listPodSandboxes()
                 #expect(sandboxes.map(\.runtimeHandler) == ["martlet"])
                 try await kubelet.delete(pod)
             }
@@ -191,7 +191,7 @@ import Wire
                 for _ in 0..<400 where kubelet.pods.knows(uid: "uid-orphan") {
                     try await ContinuousClock().sleep(for: .milliseconds(25))
                 }
-                #expect(try await kubelet.tools.cri.listPodSandboxes().isEmpty)
+                #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
                 #expect(try Files.names(in: runtime.scratch + "/kubelet/pods").isEmpty)
                 #expect(try Files.names(in: logs) == ["audit"])
             }

@@ -162,7 +162,12 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 try await ContinuousClock().sleep(for: .seconds(1))
-                let stats = await StatsSummary(tools: kubelet.tools, pods: kubelet.pods, isShort: false).make()
+                let stats = await StatsSummary(
+                    context: kubelet.context,
+                    provider: kubelet.provider,
+                    pods: kubelet.pods,
+                    isShort: false
+                ).make()
                 let shown = try #require(stats["pods"]?.array?.first)
                 let container = try #require(shown["containers"]?.array?.first)
                 for part in [stats["node"], shown, container] {
@@ -172,7 +177,12 @@ import Wire
                 #expect(stats["node"]?["fs"]?["capacityBytes"]?.integer ?? 0 > 0)
                 #expect(shown["volume"]?.array?.first?["name"]?.string == "e")
                 #expect(shown["volume"]?.array?.first?["usedBytes"]?.integer ?? 0 >= 1 << 20)
-                let short = await StatsSummary(tools: kubelet.tools, pods: kubelet.pods, isShort: true).make()
+                let short = await StatsSummary(
+                    context: kubelet.context,
+                    provider: kubelet.provider,
+                    pods: kubelet.pods,
+                    isShort: true
+                ).make()
                 #expect(short["pods"]?.array?.first?["volume"] == nil)
                 try await kubelet.delete(pod)
             }

@@ -63,11 +63,11 @@ import Wire
                 #expect(try await isOn(own, mine))
                 // Who shares, makes room.
                 var applied: [String: CPUSet] = [:]
-                await CPUReconciler(tools: kubelet.tools, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
+                await CPUReconciler(context: kubelet.context, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
                 #expect(try await isOn(shared, topology.cpus.subtracting(mine)))
                 try await kubelet.delete(own)
                 #expect(cpus.holders.isEmpty)
-                await CPUReconciler(tools: kubelet.tools, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
+                await CPUReconciler(context: kubelet.context, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
                 #expect(try await isOn(shared, topology.cpus))
                 try await kubelet.delete(shared)
             }

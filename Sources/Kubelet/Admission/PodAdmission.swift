@@ -3,37 +3,40 @@ internal import KubernetesAPI
 internal import Logging
 internal import Wire
 
-/// Whether the node lets a new pod in.
+/// The node's admission of new pods and of resizes, beside the pods that were admitted before and are not over.
 struct PodAdmission: Sendable {
-    let tools: PodTools
-    /// Who was let in before and is not over.
-    let others: [CoreV1.Pod]
+    let context: KubeletContext
+    let cluster: any PodCluster
+    let pressure: NodePressureBoard
+    let shutdown: ShutdownBoard
+    let sysctls: SysctlAllowList
+    let resources: ResourceManager?
 
-    /// Why it does not; nil when it does, and for pods that are on their way out.
-    func refusal(of pod: CoreV1.Pod) async -> PodEnd? {
+    /// The rejection of a pod; nil when it is admitted, and for pods that are on their way out.
+    func refusal(of pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodEnd? {
         if pod.metadata.deletionTimestamp != nil || pod.status.isOver { return nil }
-        let board = self.tools.pressure.pressures
-        let isShuttingDown = self.tools.shutdown.isShuttingDown
+        let board = self.pressure.pressures
+        let isShuttingDown = self.shutdown.isShuttingDown
         if let refusal = Self.refusal(of: pod, under: board, isShuttingDown: isShuttingDown) { return refusal }
         // Asked of pods that run already, too: what is allowed may have changed with the kubelet.
-        if let refusal = self.tools.sysctls.refusal(of: pod) { return refusal }
+        if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
         do {
-            guard let node = try await self.tools.cluster.node(self.tools.node.name) else { return nil }
-            return NodeFit(node: node, others: self.others).refusal(of: pod)
+            guard let node = try await self.cluster.node(self.context.node.name) else { return nil }
+            return NodeFit(node: node, others: others).refusal(of: pod)
         } catch {
             // A static pod may be the API server itself.
-            self.tools.logger.debug("cannot see the node's object", metadata: [LogKey.error: "\(error)"])
+            self.context.logger.debug("cannot see the node's object", metadata: [LogKey.error: "\(error)"])
             return nil
         }
     }
 
     /// Resize admission of a pod that the node runs.
-    func answer(toResizeOf pod: CoreV1.Pod) async -> PodResize.Admission {
+    func answer(toResizeOf pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodResize.Admission {
         // CPUs of its own cannot become more or fewer.
-        if self.tools.resources?.cpus != nil, QualityOfService.of(pod.spec) == .guaranteed { return .infeasible }
-        guard let node = try? await self.tools.cluster.node(self.tools.node.name) else { return .deferred }
-        return NodeFit(node: node, others: self.others).answer(toResizeOf: pod)
+        if self.resources?.cpus != nil, QualityOfService.of(pod.spec) == .guaranteed { return .infeasible }
+        guard let node = try? await self.cluster.node(self.context.node.name) else { return .deferred }
+        return NodeFit(node: node, others: others).answer(toResizeOf: pod)
     }
 
     /// Short of memory only, the node takes what has requests; what it cannot do without always comes in, but not

@@ -6,7 +6,7 @@ internal import Wire
 /// Removes containers, sandboxes and logs of pods that have ended, as far as nobody needs them any more (container
 /// garbage collection).
 struct ContainerCollector: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
     let pods: PodManager
 
     private static let interval = Duration.seconds(60)
@@ -22,16 +22,16 @@ struct ContainerCollector: Sendable {
         let collection = ContainerCollection(isShort: isShort)
         do throws(CRIError) {
             // In this order: a container that comes in between is in a sandbox that stays.
-            let sandboxes = try await self.tools.cri.listPodSandboxes()
-            let containers = try await self.tools.cri.listContainers()
-            for id in collection.replaced(sandboxes, containers) { try await self.tools.cri.removePodSandbox(id) }
+            let sandboxes = try await self.context.cri.listPodSandboxes()
+            let containers = try await self.context.cri.listContainers()
+            for id in collection.replaced(sandboxes, containers) { try await self.context.cri.removePodSandbox(id) }
             let over = collection.pods(in: sandboxes, self.state(ofPod:))
             for sandbox in sandboxes {
                 guard let uid = sandbox.labels[KubernetesLabel.podUID], over.contains(uid) else { continue }
                 try await self.remove(sandbox, ofPod: uid, containers)
             }
         } catch {
-            self.tools.logger.warning("could not remove what pods have left", metadata: [LogKey.error: "\(error)"])
+            self.context.logger.warning("could not remove what pods have left", metadata: [LogKey.error: "\(error)"])
         }
     }
 
@@ -49,10 +49,10 @@ struct ContainerCollector: Sendable {
         // One that is still ready is being stopped.
         guard sandbox.state == .sandboxNotready else { return }
         for container in containers where container.podSandboxId == sandbox.id {
-            try await self.tools.cri.removeContainer(container.id)
+            try await self.context.cri.removeContainer(container.id)
         }
-        try await self.tools.cri.removePodSandbox(sandbox.id)
+        try await self.context.cri.removePodSandbox(sandbox.id)
         guard let pod = self.pods.pod(uid: uid) else { return }
-        await PodOperation.removeLogs(PodPaths(self.tools.configuration, pod.metadata).logs)
+        await PodOperation.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
     }
 }

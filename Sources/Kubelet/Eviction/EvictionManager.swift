@@ -9,9 +9,10 @@ internal import Wire
 /// Keeps the node from running out of memory, disk, inodes and processes: tells what it is short of, wins back what
 /// nobody needs, and evicts pods one after the other.
 ///
-/// State: belongs to `run`; what others read lies in `PodTools.pressure`.
+/// State: belongs to `run`; what others read lies in `pressure`.
 struct EvictionManager: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
+    let pressure: NodePressureBoard
     let pods: PodManager
     let images: ImageCollector
     let recorder: EventRecorder?
@@ -38,7 +39,7 @@ struct EvictionManager: Sendable {
 
     /// The state before the first look.
     func begin() -> State {
-        let configuration = self.tools.configuration
+        let configuration = self.context.configuration
         return State(
             machine: EvictionMachine(
                 thresholds: configuration.evictionThresholds,
@@ -50,9 +51,9 @@ struct EvictionManager: Sendable {
     /// Looks once, and evicts at most one pod for the node's sake.
     func look(_ state: inout State) async {
         let usage = await self.nodeUsage()
-        let now = self.tools.steady.now()
+        let now = self.context.steady.now()
         let shortage = state.machine.observe(usage, now: now)
-        self.tools.pressure.pressures = state.machine.pressures
+        self.pressure.pressures = state.machine.pressures
         let isAnyBeyondLimits = await self.evictBeyondLimits()
         if let one = state.leaving, now < one.until, !self.isOver(uid: one.uid) { return }
         state.leaving = nil
@@ -62,8 +63,8 @@ struct EvictionManager: Sendable {
 
     private func nodeUsage() async -> NodeUsage {
         let reader = NodeUsageReader(
-            system: self.tools.system,
-            nodeFS: self.tools.configuration.rootDirectory,
+            system: self.context.system,
+            nodeFS: self.context.configuration.rootDirectory,
             imageFS: await self.images.mountPoint()
         )
         return (try? await BlockingWork.run { reader.read() }) ?? NodeUsage()
@@ -82,26 +83,26 @@ struct EvictionManager: Sendable {
         let resource = shortage.resource
         self.announce("Attempting to reclaim \(resource)")
         if shortage.threshold.signal.pressure == .disk {
-            await ContainerCollector(tools: self.tools, pods: self.pods).collect(isShort: true)
+            await ContainerCollector(context: self.context, pods: self.pods).collect(isShort: true)
             await self.images.removeAllUnused()
             let threshold = shortage.threshold
             let reading = await self.nodeUsage().readings[threshold.signal]
             guard let reading, threshold.isMet(by: reading) else { return nil }
         }
         let all = self.pods.pods
-        let usage = await PodUsageReader(tools: self.tools).read(
+        let usage = await PodUsageReader(context: self.context).read(
             all,
             withFiles: shortage.threshold.signal.pressure == .disk
         )
         guard let victim = EvictionRanking(resource: resource, usage: usage).ranked(all).first else {
-            self.tools.logger.warning("the node is short, and no pod can go", metadata: ["resource": "\(resource)"])
+            self.context.logger.warning("the node is short, and no pod can go", metadata: ["resource": "\(resource)"])
             return nil
         }
         let uid = victim.metadata.uid
         let message = EvictionMessage.shortage(shortage, pod: victim, usage: usage[uid] ?? PodUsage())
         let soft = Duration.wished(
             seconds: min(
-                self.tools.configuration.evictionMaxPodGraceSeconds,
+                self.context.configuration.evictionMaxPodGraceSeconds,
                 victim.spec.terminationGracePeriodSeconds ?? .max
             )
         )
@@ -113,7 +114,7 @@ struct EvictionManager: Sendable {
     private static let immediateGrace = Duration.seconds(1)
 
     private func evict(_ pod: CoreV1.Pod, _ message: String, grace: Duration) {
-        self.tools.logger.info(
+        self.context.logger.info(
             "evicting a pod",
             metadata: [LogKey.pod: "\(pod.metadata.namespace)/\(pod.metadata.name)", "reason": "\(message)"]
         )
@@ -122,7 +123,7 @@ struct EvictionManager: Sendable {
     }
 
     private func announce(_ message: String) {
-        self.recorder?.record(self.tools.node.reference, .warning, reason: "EvictionThresholdMet", message: message)
+        self.recorder?.record(self.context.node.reference, .warning, reason: "EvictionThresholdMet", message: message)
     }
 
     // MARK: Limits
@@ -135,7 +136,7 @@ struct EvictionManager: Sendable {
                 && !self.isOver(uid: pod.metadata.uid)
         }
         guard !limited.isEmpty else { return false }
-        let usage = await PodUsageReader(tools: self.tools).read(limited, withFiles: true)
+        let usage = await PodUsageReader(context: self.context).read(limited, withFiles: true)
         var isAny = false
         for pod in limited {
             let used = usage[pod.metadata.uid] ?? PodUsage()

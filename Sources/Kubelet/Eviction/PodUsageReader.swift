@@ -4,13 +4,13 @@ internal import Wire
 
 /// Measures what pods use.
 struct PodUsageReader: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
 
     /// What the runtime knows of all pods, by their uids; with the files they hold on the node's disk where
     /// `withFiles` asks for it, which takes a walk through them.
     func read(_ pods: [CoreV1.Pod], withFiles: Bool) async -> [String: PodUsage] {
         var result: [String: PodUsage] = [:]
-        for stats in (try? await self.tools.cri.listContainerStats()) ?? [] {
+        for stats in (try? await self.context.cri.listContainerStats()) ?? [] {
             guard let uid = stats.attributes.labels[KubernetesLabel.podUID] else { continue }
             let container = PodUsage.Container(
                 name: stats.attributes.metadata.name,
@@ -20,7 +20,7 @@ struct PodUsageReader: Sendable {
             result[uid, default: PodUsage()].containers.append(container)
             result[uid]?.inodes += Int64(clamping: stats.writableLayer.inodesUsed.value)
         }
-        for stats in (try? await self.tools.cri.listPodSandboxStats()) ?? [] {
+        for stats in (try? await self.context.cri.listPodSandboxStats()) ?? [] {
             guard let uid = stats.attributes.labels[KubernetesLabel.podUID] else { continue }
             result[uid, default: PodUsage()].processes += Int64(clamping: stats.linux.process.processCount.value)
         }
@@ -31,7 +31,7 @@ struct PodUsageReader: Sendable {
 
     /// Measures a pod's emptyDir volumes on the disk, and its logs.
     private func addFiles(of pod: CoreV1.Pod, to usage: inout PodUsage) async {
-        let paths = PodPaths(self.tools.configuration, pod.metadata)
+        let paths = PodPaths(self.context.configuration, pod.metadata)
         let logs = await Self.measure(paths.logs)
         usage.logBytes = logs.bytes
         usage.inodes += logs.inodes

@@ -4,7 +4,8 @@ internal import Wire
 
 /// Runs the hooks of a container's life.
 struct HookRunner {
-    let operation: PodOperation
+    let context: KubeletContext
+    let podIPs: [String]
 
     /// How long a hook may take that has no other limit.
     private static let timeoutDefault = Duration.seconds(30)
@@ -17,7 +18,7 @@ struct HookRunner {
     ) async -> Result<Void, OperationError> {
         if let exec = hook.exec { return await self.exec(exec.command, id: id, timeout: timeout ?? .zero) }
         if let action = hook.httpGet {
-            let target = ProbeTarget(container: container, podIPs: self.operation.snapshot.podIPs)
+            let target = ProbeTarget(container: container, podIPs: self.podIPs)
             return await self.get(action, from: target, timeout: timeout ?? Self.timeoutDefault)
         }
         if let sleep = hook.sleep {
@@ -38,7 +39,7 @@ struct HookRunner {
         guard let request = HTTPProbeRequest(action, target, sender: "lifecycle") else {
             return .failure(OperationError("the hook's port is not known"))
         }
-        switch await HTTPProber(logger: self.operation.tools.logger).ask(request, timeout: timeout) {
+        switch await HTTPProber(logger: self.context.logger).ask(request, timeout: timeout) {
         case .status: return .success(())
         case .failure(let text), .error(let text): return .failure(OperationError(text))
         }
@@ -46,7 +47,7 @@ struct HookRunner {
 
     private func exec(_ command: [String], id: String, timeout: Duration) async -> Result<Void, OperationError> {
         do throws(CRIError) {
-            let result = try await self.operation.cri.execSync(id, command, timeout: timeout)
+            let result = try await self.context.cri.execSync(id, command, timeout: timeout)
             guard result.exitCode == 0 else {
                 let output = String(decoding: result.stdout + result.stderr, as: UTF8.self)
                 return .failure(OperationError("command exited with \(result.exitCode): \(output)"))

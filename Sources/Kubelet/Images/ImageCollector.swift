@@ -9,13 +9,13 @@ internal import Wire
 ///
 /// State: `Mutex`.
 final class ImageCollector: Sendable {
-    private let tools: PodTools
+    private let context: KubeletContext
     private let collection = Mutex(ImageCollection())
 
     private static let interval = Duration.seconds(300)
 
-    init(tools: PodTools) {
-        self.tools = tools
+    init(context: KubeletContext) {
+        self.context = context
     }
 
     /// Collects until cancelled.
@@ -28,7 +28,7 @@ final class ImageCollector: Sendable {
 
     /// Where the runtime keeps images; nil when it does not tell.
     func mountPoint() async -> String? {
-        let path = try? await self.tools.cri.imageFileSystem()?.fsId.mountpoint
+        let path = try? await self.context.cri.imageFileSystem()?.fsId.mountpoint
         return path.flatMap { $0.isEmpty ? nil : $0 }
     }
 
@@ -38,8 +38,8 @@ final class ImageCollector: Sendable {
     }
 
     private func collect() async {
-        let configuration = self.tools.configuration
-        let system = self.tools.system
+        let configuration = self.context.configuration
+        let system = self.context.system
         guard let path = await self.mountPoint(),
             let disk = try? await BlockingWork.run({ try system.usage(ofFileSystemAt: path) }),
             disk.capacityBytes > 0
@@ -55,8 +55,8 @@ final class ImageCollector: Sendable {
 
     /// Looks at the images and their use, and removes as many as are to go.
     private func remove(bytesToFree: UInt64, ageMin: Duration) async {
-        guard let images = try? await self.tools.cri.listImages(),
-            let containers = try? await self.tools.cri.listContainers()
+        guard let images = try? await self.context.cri.listImages(),
+            let containers = try? await self.context.cri.listContainers()
         else { return }
         let known = images.map { ImageCollection.Image(id: $0.id, sizeBytes: $0.size, isPinned: $0.pinned) }
         // A container names its image by id, tag or digest.
@@ -65,16 +65,16 @@ final class ImageCollector: Sendable {
             images.filter { image in ([image.id] + image.repoTags + image.repoDigests).contains(where: names.contains) }
                 .map(\.id)
         )
-        let now = self.tools.steady.now()
+        let now = self.context.steady.now()
         let victims = self.collection.withLock { collection in
             collection.observe(known, used: used, now: now)
             return collection.victims(of: known, used: used, bytesToFree: bytesToFree, ageMin: ageMin, now: now)
         }
         for image in victims {
             do throws(CRIError) {
-                try await self.tools.cri.removeImage(image.id)
+                try await self.context.cri.removeImage(image.id)
             } catch {
-                self.tools.logger.warning(
+                self.context.logger.warning(
                     "could not remove an image",
                     metadata: ["image": "\(image.id)", LogKey.error: "\(error)"]
                 )

@@ -6,7 +6,7 @@ internal import Wire
 /// Keeps the logs of running containers small: a file that has grown too large is set aside, and the oldest of those
 /// is removed.
 struct LogRotator: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
 
     private static let interval = Duration.seconds(10)
 
@@ -19,12 +19,12 @@ struct LogRotator: Sendable {
     }
 
     func rotateAll() async {
-        let (root, limit) = (self.tools.configuration.podLogsDirectory, self.tools.configuration.logMaxBytes)
+        let (root, limit) = (self.context.configuration.podLogsDirectory, self.context.configuration.logMaxBytes)
         let large = (try? await BlockingWork.run { LogRotation.largeFiles(below: root, limit: limit) }) ?? []
         // Nothing is asked of the runtime while all files are small, which is nearly always.
-        guard !large.isEmpty, let containers = try? await self.tools.cri.listContainers() else { return }
+        guard !large.isEmpty, let containers = try? await self.context.cri.listContainers() else { return }
         for container in containers where container.state == .containerRunning {
-            guard let status = try? await self.tools.cri.containerStatus(container.id), large.contains(status.logPath)
+            guard let status = try? await self.context.cri.containerStatus(container.id), large.contains(status.logPath)
             else {
                 continue
             }
@@ -33,18 +33,18 @@ struct LogRotator: Sendable {
     }
 
     private func rotate(_ path: String, of id: String) async {
-        let (filesMax, now) = (self.tools.configuration.logMaxFiles, self.tools.clock.now())
+        let (filesMax, now) = (self.context.configuration.logMaxFiles, self.context.clock.now())
         do {
             let aside = try await BlockingWork.run { try LogRotation.setAside(path, filesMax: filesMax, now: now) }
             do {
-                try await self.tools.cri.reopenContainerLog(id)
+                try await self.context.cri.reopenContainerLog(id)
             } catch {
                 // The container still writes to the file that was set aside: it goes back to its place.
                 try await BlockingWork.run { try Files.rename(aside, to: path) }
                 throw error
             }
         } catch {
-            self.tools.logger.warning(
+            self.context.logger.warning(
                 "could not rotate a log",
                 metadata: [LogKey.path: "\(path)", LogKey.error: "\(error)"]
             )

@@ -17,7 +17,7 @@ struct ContainerMetrics {
         var network: [CRI.NetworkInterfaceUsage] = []
     }
 
-    let tools: PodTools
+    let context: KubeletContext
 
     func text() async -> String {
         let readings = await self.readings()
@@ -64,10 +64,10 @@ struct ContainerMetrics {
             "container_last_seen",
             .gauge,
             "When this was measured, since 1970.",
-            readings.map { ($0.labels, self.tools.clock.now().secondsSinceEpoch) }
+            readings.map { ($0.labels, self.context.clock.now().secondsSinceEpoch) }
         )
-        writer.add("machine_cpu_cores", .gauge, "Processors of the machine.", self.tools.node.cpuCores)
-        writer.add("machine_memory_bytes", .gauge, "Memory of the machine.", self.tools.node.memoryBytes)
+        writer.add("machine_cpu_cores", .gauge, "Processors of the machine.", self.context.node.cpuCores)
+        writer.add("machine_memory_bytes", .gauge, "Memory of the machine.", self.context.node.memoryBytes)
         return writer.text
     }
 
@@ -91,9 +91,9 @@ struct ContainerMetrics {
     }
 
     private func readings() async -> [Reading] {
-        let containers = (try? await self.tools.cri.listContainers()) ?? []
+        let containers = (try? await self.context.cri.listContainers()) ?? []
         let images = Dictionary(containers.map { ($0.id, $0.image.image) }) { first, _ in first }
-        let ofContainers = ((try? await self.tools.cri.listContainerStats()) ?? []).map { stats in
+        let ofContainers = ((try? await self.context.cri.listContainerStats()) ?? []).map { stats in
             let labels = stats.attributes.labels
             return Reading(
                 labels: Self.labels(
@@ -111,7 +111,7 @@ struct ContainerMetrics {
                 inodes: stats.writableLayer.inodesUsed.value
             )
         }
-        let ofPods = ((try? await self.tools.cri.listPodSandboxStats()) ?? []).map { stats in
+        let ofPods = ((try? await self.context.cri.listPodSandboxStats()) ?? []).map { stats in
             Reading(
                 labels: Self.labels(
                     container: "",

@@ -4,15 +4,16 @@ internal import Wire
 
 /// `/metrics` and what is below it, by Kubernetes' names, in Prometheus' text form.
 struct KubeletMetrics {
-    let tools: PodTools
+    let context: KubeletContext
+    let provider: StatsProvider
     let pods: PodManager
 
     /// The metrics of a path below `/metrics`; nil for one that there is not.
     func text(_ path: ArraySlice<String>) async -> String? {
         switch path {
         case []: await self.own()
-        case ["resource"]: await ResourceMetrics(tools: self.tools).text()
-        case ["cadvisor"]: await ContainerMetrics(tools: self.tools).text()
+        case ["resource"]: await ResourceMetrics(context: self.context).text()
+        case ["cadvisor"]: await ContainerMetrics(context: self.context).text()
         case ["probes"]: self.probes()
         default: nil
         }
@@ -31,12 +32,12 @@ struct KubeletMetrics {
             "kubelet_node_name",
             .gauge,
             "The name of the node; the value is always 1.",
-            [(MetricsWriter.label("node", self.tools.node.name), 1)]
+            [(MetricsWriter.label("node", self.context.node.name), 1)]
         )
-        let sandboxes = (try? await self.tools.cri.listPodSandboxes()) ?? []
+        let sandboxes = (try? await self.context.cri.listPodSandboxes()) ?? []
         let running = sandboxes.filter { $0.state == .sandboxReady }.count
         writer.add("kubelet_running_pods", .gauge, "Pods with a running sandbox.", running)
-        let containers = (try? await self.tools.cri.listContainers()) ?? []
+        let containers = (try? await self.context.cri.listContainers()) ?? []
         let states = Dictionary(grouping: containers) { Self.name(of: $0.state) }.mapValues(\.count)
         writer.add(
             "kubelet_running_containers",
@@ -57,7 +58,7 @@ struct KubeletMetrics {
             "kubelet_http_requests_total",
             .counter,
             "Requests to the kubelet's server.",
-            self.tools.counters.requests.map { request, count in
+            self.provider.counters.requests.map { request, count in
                 let labels = MetricsWriter.labels([
                     "long_running": request.isLongRunning ? "true" : "false", "method": request.method,
                     "path": request.path, "server_type": "readwrite",
@@ -65,7 +66,7 @@ struct KubeletMetrics {
                 return (labels, count)
             }
         )
-        await VolumeMetrics(tools: self.tools, pods: self.pods).add(to: &writer)
+        await VolumeMetrics(provider: self.provider, pods: self.pods).add(to: &writer)
         return writer.text
     }
 
@@ -84,7 +85,7 @@ struct KubeletMetrics {
             "prober_probe_total",
             .counter,
             "Probes of containers by how they ended.",
-            self.tools.counters.probes.map { probe, count in
+            self.provider.counters.probes.map { probe, count in
                 let labels = MetricsWriter.labels([
                     "container": probe.container, "namespace": probe.namespace, "pod": probe.pod,
                     "pod_uid": probe.podUID, "probe_type": probe.kind.rawValue, "result": probe.result,

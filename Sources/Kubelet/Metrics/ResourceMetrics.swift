@@ -5,7 +5,7 @@ internal import Wire
 
 /// `/metrics/resource`: what pods, containers and the node use of processors and memory.
 struct ResourceMetrics {
-    let tools: PodTools
+    let context: KubeletContext
 
     func text() async -> String {
         var writer = MetricsWriter()
@@ -13,8 +13,8 @@ struct ResourceMetrics {
         var pods: [CRI.PodSandboxStats] = []
         var failures = 0
         do {
-            containers = try await self.tools.cri.listContainerStats()
-            pods = try await self.tools.cri.listPodSandboxStats()
+            containers = try await self.context.cri.listContainerStats()
+            pods = try await self.context.cri.listPodSandboxStats()
         } catch {
             failures = 1
         }
@@ -58,7 +58,7 @@ struct ResourceMetrics {
 
     /// When containers were made, in nanoseconds since 1970, by their ids.
     private func startTimes() async -> [String: Int64] {
-        let containers = (try? await self.tools.cri.listContainers()) ?? []
+        let containers = (try? await self.context.cri.listContainers()) ?? []
         return Dictionary(containers.map { ($0.id, $0.createdAt) }) { first, _ in first }
     }
 

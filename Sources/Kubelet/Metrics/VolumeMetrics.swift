@@ -4,7 +4,7 @@ internal import Linux
 
 /// `kubelet_volume_stats_…`: how full the volumes of claims are.
 struct VolumeMetrics {
-    let tools: PodTools
+    let provider: StatsProvider
     let pods: PodManager
 
     func add(to writer: inout MetricsWriter) async {
@@ -32,7 +32,7 @@ struct VolumeMetrics {
                 let labels = MetricsWriter.labels([
                     "namespace": pod.metadata.namespace, "persistentvolumeclaim": claim,
                 ])
-                if usages[labels] == nil { usages[labels] = await self.tools.usage(ofVolumeAt: place, pod) }
+                if usages[labels] == nil { usages[labels] = await self.provider.usage(ofVolumeAt: place, pod) }
             }
         }
         return usages.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }

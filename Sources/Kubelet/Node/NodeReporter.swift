@@ -8,7 +8,11 @@ internal import Wire
 /// Registers the node and keeps its status up to date: at once when it changes, every five minutes when it does not.
 struct NodeReporter: Sendable {
     let client: KubernetesClient
-    let tools: PodTools
+    let context: KubeletContext
+    let pressure: NodePressureBoard
+    let shutdown: ShutdownBoard
+    let news: Doorbell
+    let resources: ResourceManager?
     let machine: MachineFacts
     let runtimeVersion: String
     let recorder: EventRecorder
@@ -19,7 +23,7 @@ struct NodeReporter: Sendable {
     private static let checkInterval = Duration.seconds(10)
     private static let reportInterval = Duration.seconds(300)
 
-    private var configuration: Kubelet.Configuration { self.tools.configuration }
+    private var configuration: Kubelet.Configuration { self.context.configuration }
 
     /// Makes the node's object, or takes the one there is; where it is not to make one, waits for it. Tries until it
     /// succeeds or the task is cancelled.
@@ -30,7 +34,7 @@ struct NodeReporter: Sendable {
                 try await self.report(isForced: true, isRegistration: true)
                 return
             } catch {
-                self.tools.logger.debug("could not register the node", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.debug("could not register the node", metadata: [LogKey.error: "\(error)"])
                 try? await ContinuousClock().sleep(for: delay)
                 delay = min(delay * 2, .seconds(7))
             }
@@ -39,16 +43,16 @@ struct NodeReporter: Sendable {
 
     /// Reports until cancelled.
     func run() async {
-        var lastReport = self.tools.steady.now()
+        var lastReport = self.context.steady.now()
         while !Task.isCancelled {
             // Changes are noticed sooner while the runtime is not ready: pods wait for it.
-            await self.tools.news.wait(atMost: Self.checkInterval)
+            await self.news.wait(atMost: Self.checkInterval)
             guard !Task.isCancelled else { return }
             do {
-                let isDue = self.lease.isLost || self.tools.steady.now() - lastReport >= Self.reportInterval
-                if try await self.report(isForced: isDue) { lastReport = self.tools.steady.now() }
+                let isDue = self.lease.isLost || self.context.steady.now() - lastReport >= Self.reportInterval
+                if try await self.report(isForced: isDue) { lastReport = self.context.steady.now() }
             } catch {
-                self.tools.logger.warning("could not report the node's status", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.warning("could not report the node's status", metadata: [LogKey.error: "\(error)"])
             }
         }
     }
@@ -58,7 +62,7 @@ struct NodeReporter: Sendable {
     private func report(isForced: Bool, isRegistration: Bool = false) async throws -> Bool {
         let builder = await self.builder()
         var node = try await self.existingNode(builder)
-        let now = self.tools.clock.now()
+        let now = self.context.clock.now()
         let metadata = builder.metadata(after: node.metadata, isRegistration: isRegistration)
         if self.configuration.registersNode, metadata != node.metadata {
             node.metadata = metadata
@@ -78,7 +82,7 @@ struct NodeReporter: Sendable {
             return try await self.client.get(name: self.configuration.nodeName)
         } catch let error as StatusError where error.isNotFound && self.configuration.registersNode {
             var node = builder.node()
-            node.status = builder.status(previous: CoreV1.NodeStatus(), now: self.tools.clock.now())
+            node.status = builder.status(previous: CoreV1.NodeStatus(), now: self.context.clock.now())
             return try await self.client.create(node)
         }
     }
@@ -90,7 +94,7 @@ struct NodeReporter: Sendable {
     private func announce(_ node: CoreV1.Node, isReady: Bool) {
         let state = isReady ? "NodeReady" : "NodeNotReady"
         let message = "Node \(node.metadata.name) status is now: \(state)"
-        self.recorder.record(self.tools.node.reference, .normal, reason: state, message: message)
+        self.recorder.record(self.context.node.reference, .normal, reason: state, message: message)
     }
 
     /// Whether there is more to tell than that time has passed.
@@ -108,14 +112,14 @@ struct NodeReporter: Sendable {
     }
 
     private func builder() async -> NodeStatusBuilder {
-        let (root, system) = (self.configuration.rootDirectory, self.tools.system)
+        let (root, system) = (self.configuration.rootDirectory, self.context.system)
         let usage = try? await BlockingWork.run {
             try Files.makeDirectories(root)
             return try system.usage(ofFileSystemAt: root)
         }
         let runtime: Result<CRI.StatusResponse, CRIError>
         do throws(CRIError) {
-            runtime = .success(try await self.tools.cri.status())
+            runtime = .success(try await self.context.cri.status())
         } catch {
             runtime = .failure(error)
         }
@@ -123,15 +127,15 @@ struct NodeReporter: Sendable {
             configuration: self.configuration,
             machine: self.machine,
             diskBytes: usage?.capacityBytes ?? 0,
-            pressures: self.tools.pressure.pressures,
+            pressures: self.pressure.pressures,
             runtimeProblem: Self.problem(runtime),
-            isShuttingDown: self.tools.shutdown.isShuttingDown,
+            isShuttingDown: self.shutdown.isShuttingDown,
             runtimeVersion: self.runtimeVersion,
             handlers: (try? runtime.get())?.runtimeHandlers,
-            images: (try? await self.tools.cri.listImages()) ?? [],
+            images: (try? await self.context.cri.listImages()) ?? [],
             port: self.port,
             volumesInUse: (try? await BlockingWork.run { CSIRecord.inUse(below: root) }) ?? [],
-            devices: self.tools.resources?.devices.amounts ?? [:]
+            devices: self.resources?.devices.amounts ?? [:]
         )
     }
 

@@ -14,8 +14,8 @@ extension PodOperation {
                 let resources = ContainerResources.make(
                     container,
                     quality: quality,
-                    node: self.tools.node,
-                    enforcesCPULimits: self.tools.configuration.enforcesCPULimits
+                    node: self.context.node,
+                    enforcesCPULimits: self.context.configuration.enforcesCPULimits
                 )
                 try await self.cri.updateContainerResources(running.id, resources)
                 given[name] = container.resources

@@ -7,7 +7,7 @@ internal import Wire
 /// Keeps running containers on the CPUs that they are to run on: those that share move when somebody gets CPUs of his
 /// own or gives them back.
 struct CPUReconciler: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
     let pods: PodManager
     let cpus: CPUManager
 
@@ -16,7 +16,7 @@ struct CPUReconciler: Sendable {
         var applied: [String: CPUSet] = [:]
         while !Task.isCancelled {
             await self.reconcile(&applied)
-            await self.cpus.changed.wait(atMost: self.tools.configuration.cpuManagerReconcilePeriod)
+            await self.cpus.changed.wait(atMost: self.context.configuration.cpuManagerReconcilePeriod)
         }
     }
 
@@ -33,10 +33,10 @@ struct CPUReconciler: Sendable {
                 guard applied[id] != wanted else { continue }
                 do throws(CRIError) {
                     let resources = CRI.LinuxContainerResources { $0.cpusetCpus = "\(wanted)" }
-                    try await self.tools.cri.updateContainerResources(id, resources)
+                    try await self.context.cri.updateContainerResources(id, resources)
                     current[id] = wanted
                 } catch {
-                    self.tools.logger.warning(
+                    self.context.logger.warning(
                         "could not move a container to its CPUs",
                         metadata: [
                             LogKey.pod: "\(pod.metadata.namespace)/\(pod.metadata.name)", "container": "\(status.name)",

@@ -30,6 +30,6 @@ struct ClockWatcher: Sendable {
     }
 }
 
-extension PodTools {
+extension KubeletContext {
     var clockWatcher: ClockWatcher { ClockWatcher(clock: self.clock, steady: self.steady) }
 }

@@ -34,8 +34,8 @@ struct OrphanCleaner: Sendable {
     func clean() async {
         var running: Set<String> = []
         do throws(CRIError) {
-            let periods = Self.gracePeriods(of: try await self.tools.cri.listContainers())
-            for sandbox in try await self.tools.cri.listPodSandboxes() {
+            let periods = Self.gracePeriods(of: try await self.tools.context.cri.listContainers())
+            for sandbox in try await self.tools.context.cri.listPodSandboxes() {
                 let labels = sandbox.labels
                 guard let uid = labels[KubernetesLabel.podUID] else { continue }
                 running.insert(uid)
@@ -57,18 +57,18 @@ struct OrphanCleaner: Sendable {
         await self.tools.resources?.releaseAll { self.pods.knows(uid: $0) }
         let alive = running
         await self.tools.cgroups?.removeAll { alive.contains($0) || self.pods.knows(uid: $0) }
-        let root = "\(self.tools.configuration.rootDirectory)/pods"
+        let root = "\(self.tools.context.configuration.rootDirectory)/pods"
         let names = (try? await BlockingWork.run { try Files.names(in: root) }) ?? []
         for uid in names where !running.contains(uid) && !self.pods.knows(uid: uid) {
             let pod = CoreV1.Pod { $0.metadata.uid = uid }
-            let paths = PodPaths(self.tools.configuration, pod.metadata)
-            let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.system)
+            let paths = PodPaths(self.tools.context.configuration, pod.metadata)
+            let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.context.system)
             do {
                 try await BlockingWork.run { try mounter.unmountParts() }
                 try await self.tools.csi?.unmountAll(ofPod: paths.root)
                 try await BlockingWork.run { try mounter.unmount() }
             } catch {
-                self.tools.logger.warning(
+                self.tools.context.logger.warning(
                     "could not remove what is left of a pod",
                     metadata: [LogKey.path: "\(paths.root)", LogKey.error: "\(error)"]
                 )
@@ -79,7 +79,7 @@ struct OrphanCleaner: Sendable {
 
     /// Removes the logs of the pods with these uids.
     private func cleanLogs(_ isOrphan: (String) -> Bool) async {
-        let root = self.tools.configuration.podLogsDirectory
+        let root = self.tools.context.configuration.podLogsDirectory
         for name in (try? await BlockingWork.run { try Files.names(in: root) }) ?? [] {
             // `<namespace>_<name>_<uid>`; other logs may be there, too.
             let parts = name.split(separator: "_", omittingEmptySubsequences: false)

@@ -15,14 +15,16 @@ final class PodManager: Sendable {
     }
 
     private let tools: PodTools
+    private let admission: PodAdmission
     private let runners = Mutex<[String: PodRunner]>([:])
     private let requests: AsyncStream<Request>
     private let door: AsyncStream<Request>.Continuation
     /// Told after a pod came, changed or went, so that what it refers to can be watched.
     private let references: ReferenceWatcher?
 
-    init(tools: PodTools, references: ReferenceWatcher?) {
+    init(tools: PodTools, admission: PodAdmission, references: ReferenceWatcher?) {
         self.tools = tools
+        self.admission = admission
         self.references = references
         (self.requests, self.door) = AsyncStream.makeStream()
     }
@@ -37,20 +39,19 @@ final class PodManager: Sendable {
             for await request in self.requests {
                 present.removeAll { !self.knows(uid: $0.uid) || !$0.takesRoom }
                 resized = resized.filter { uid, _ in present.contains { $0.uid == uid } }
-                func admission(of runner: PodRunner) -> PodAdmission {
-                    let others = present.filter { $0 !== runner }.map { resized[$0.uid] ?? $0.pod }
-                    return PodAdmission(tools: self.tools, others: others)
+                func others(than runner: PodRunner) -> [CoreV1.Pod] {
+                    present.filter { $0 !== runner }.map { resized[$0.uid] ?? $0.pod }
                 }
                 switch request {
                 case .pod(let runner):
-                    let refusal = await admission(of: runner).refusal(of: runner.pod)
+                    let refusal = await self.admission.refusal(of: runner.pod, beside: others(than: runner))
                     if refusal == nil { present.append(runner) }
                     group.addTask {
                         await runner.run(refusal: refusal)
                         if !Task.isCancelled { self.forget(runner) }
                     }
                 case .resize(let runner, let pod):
-                    let answer = await admission(of: runner).answer(toResizeOf: pod)
+                    let answer = await self.admission.answer(toResizeOf: pod, beside: others(than: runner))
                     if answer == .granted { resized[runner.uid] = pod }
                     runner.send(.resizeAdmission(pod, answer))
                 }
@@ -119,7 +120,7 @@ final class PodManager: Sendable {
 
     /// Where a pod's volumes are on the host, by name.
     func volumePlaces(uid: String) -> [String: String] {
-        self.runners.withLock { $0[uid] }?.volumePlaces.withLock { $0 } ?? [:]
+        self.runners.withLock { $0[uid] }?.shared.volumePlaces.withLock { $0 } ?? [:]
     }
 
     func knows(uid: String) -> Bool { self.runners.withLock { $0[uid] != nil } }
@@ -127,7 +128,10 @@ final class PodManager: Sendable {
     /// Ends a pod that only the runtime knows: it was deleted while no kubelet ran.
     func removeOrphan(_ pod: CoreV1.Pod) {
         guard !self.knows(uid: pod.metadata.uid) else { return }
-        self.tools.logger.info("removing a pod that nobody wants", metadata: [LogKey.pod: "\(pod.metadata.name)"])
+        self.tools.context.logger.info(
+            "removing a pod that nobody wants",
+            metadata: [LogKey.pod: "\(pod.metadata.name)"]
+        )
         self.update(pod)
         self.remove(uid: pod.metadata.uid)
     }

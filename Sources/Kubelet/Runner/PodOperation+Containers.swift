@@ -26,7 +26,7 @@ extension PodOperation {
             failure = StartFailure(.run, error.message)
         }
         if failure == nil, let hook = container.lifecycle?.postStart {
-            let result = await HookRunner(operation: self).run(hook, of: container, id: id, timeout: nil)
+            let result = await self.hooks.run(hook, of: container, id: id, timeout: nil)
             if case .failure = result { failure = StartFailure(.postStart, "PostStartHook failed") }
         }
         let observed = try? await CRIObserver(cri: self.cri).container(id, sandboxID: request.sandboxID)
@@ -43,10 +43,10 @@ extension PodOperation {
             pod: self.pod,
             container: container,
             paths: self.paths,
-            volumes: self.runner.volumePlaces.withLock { $0 },
+            volumes: self.shared.volumePlaces.withLock { $0 },
             images: request.images,
-            system: self.tools.system,
-            logger: self.tools.logger
+            system: self.context.system,
+            logger: self.context.logger
         )
         let hosts = self.hostsFile
         let (paths, logs) = (self.paths, "\(self.paths.logs)/\(container.name)")
@@ -59,7 +59,7 @@ extension PodOperation {
             pod: self.pod,
             container: container,
             request: request,
-            node: self.tools.node,
+            node: self.context.node,
             environment: environment,
             mounts: mounts,
             target: try self.target(of: container.name)
@@ -68,14 +68,14 @@ extension PodOperation {
         builder.seccompFile = try SecurityProfiles.seccompFile(
             of: container,
             in: self.pod.spec,
-            below: "\(self.tools.configuration.rootDirectory)/seccomp"
+            below: "\(self.context.configuration.rootDirectory)/seccomp"
         )
         let sandboxConfig = try await self.sandboxConfig()
         if self.pod.spec.hostUsers == false {
             builder.users = sandboxConfig.linux.securityContext.namespaceOptions.usernsOptions
         }
-        builder.filtersAllCalls = self.tools.configuration.filtersAllCalls
-        builder.enforcesCPULimits = self.tools.configuration.enforcesCPULimits
+        builder.filtersAllCalls = self.context.configuration.filtersAllCalls
+        builder.enforcesCPULimits = self.context.configuration.enforcesCPULimits
         if let resources = self.tools.resources {
             builder.devices = try await resources.devices.prepare(container, of: self.pod)
             builder.cpus = resources.cpus?.cpus(for: container.name, of: self.pod.metadata.uid)
@@ -120,7 +120,7 @@ extension PodOperation {
             for: self.pod,
             ips: self.snapshot.podIPs,
             hostname: SandboxConfigBuilder.hostname(of: self.pod),
-            clusterDomain: self.tools.configuration.clusterDomain
+            clusterDomain: self.context.configuration.clusterDomain
         )
     }
 
@@ -128,7 +128,7 @@ extension PodOperation {
         guard let container = self.snapshot.container(name), let hook = container.lifecycle?.preStop else {
             return .preStopRan(id: id)
         }
-        let result = await HookRunner(operation: self).run(hook, of: container, id: id, timeout: timeout)
+        let result = await self.hooks.run(hook, of: container, id: id, timeout: timeout)
         if case .failure = result {
             let isInitial = self.pod.spec.initContainers.contains { $0.name == name }
             let path = "spec.\(isInitial ? "initContainers" : "containers"){\(name)}"

@@ -31,7 +31,7 @@ extension PodOperation {
         if let exec = handler.exec { return await self.exec(exec.command, id: id, timeout: timeout) }
         if let action = handler.httpGet {
             guard let request = HTTPProbeRequest(action, target) else { return .error("invalid port") }
-            return await HTTPProber(logger: self.tools.logger).run(request, timeout: timeout)
+            return await HTTPProber(logger: self.context.logger).run(request, timeout: timeout)
         }
         if let action = handler.tcpSocket {
             guard let port = target.port(action.port) else { return .error("invalid port") }
@@ -39,7 +39,7 @@ extension PodOperation {
         }
         if let action = handler.grpc {
             guard (1...65_535).contains(action.port) else { return .error("invalid port") }
-            return await GRPCProber(logger: self.tools.logger).run(
+            return await GRPCProber(logger: self.context.logger).run(
                 host: target.host(""),
                 port: Int(action.port),
                 service: action.service ?? "",

@@ -18,18 +18,18 @@ extension PodOperation {
                 guard let projection = source.serviceAccountToken else { continue }
                 builder.tokens[projection.path] = try await self.token(projection)
             }
-            var mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.tools.system)
+            var mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
             mounter.isFirst = self.snapshot.observation.sandboxes.isEmpty
             mounter.persistent = try await self.persistentVolumes()
             let driven = try await self.mountDriven(mounter.persistent)
             mounter.mounted = driven.mapValues(\.path)
             var refreshes = builder.tokens.values.map(\.refreshAt)
             if driven.values.contains(where: \.isRepublished) {
-                refreshes.append(self.tools.steady.now() + Self.republishInterval)
+                refreshes.append(self.context.steady.now() + Self.republishInterval)
             }
             let (ready, payloads, refreshAt) = (mounter, builder, refreshes.min())
             let places = try await BlockingWork.run { try ready.mount(payloads) }
-            self.runner.volumePlaces.withLock { $0 = places }
+            self.shared.volumePlaces.withLock { $0 = places }
             return .success(refreshAt)
         } catch let error as OperationError {
             return .failure(error)
@@ -73,7 +73,7 @@ extension PodOperation {
             guard let found else { continue }
             do {
                 places[volume.name] = try await csi.mount(found, for: self.pod) {
-                    try await self.runner.tokens.token(for: self.pod, $0, self.tools)
+                    try await self.shared.tokens.token(for: self.pod, $0, self.tools)
                 }
             } catch {
                 throw OperationError("MountVolume.SetUp failed for volume \"\(found.name)\" : \(error)")
@@ -86,7 +86,7 @@ extension PodOperation {
 
     private func token(_ projection: CoreV1.ServiceAccountTokenProjection) async throws -> PayloadBuilder.Token {
         do {
-            return try await self.runner.tokens.token(for: self.pod, projection, self.tools)
+            return try await self.shared.tokens.token(for: self.pod, projection, self.tools)
         } catch {
             let volume = self.pod.spec.volumes.first { volume in
                 volume.volumeSource.projected?.sources.contains { $0.serviceAccountToken == projection } ?? false
@@ -97,12 +97,12 @@ extension PodOperation {
     }
 
     func unmountVolumes() async -> Result<Void, OperationError> {
-        let mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.tools.system)
+        let mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
         do {
             try await BlockingWork.run { try mounter.unmountParts() }
             try await self.tools.csi?.unmountAll(ofPod: self.paths.root)
             try await BlockingWork.run { try mounter.unmount() }
-            self.runner.volumePlaces.withLock { $0 = [:] }
+            self.shared.volumePlaces.withLock { $0 = [:] }
             // Nothing of the pod runs any more.
             await self.tools.cgroups?.remove(self.pod)
             return .success(())
@@ -112,7 +112,7 @@ extension PodOperation {
     }
 
     var fields: PodFields {
-        PodFields(pod: self.pod, node: self.tools.node, podIPs: self.snapshot.podIPs)
+        PodFields(pod: self.pod, node: self.context.node, podIPs: self.snapshot.podIPs)
     }
 
     /// Fetches what is named; what does not exist is left out.

@@ -1,17 +1,27 @@
 internal import Core
 internal import KubernetesAPI
 internal import Linux
+internal import Synchronization
 internal import Wire
 
 /// Does one action of a pod's machine and says what came of it.
 struct PodOperation: Sendable {
-    let runner: PodRunner
+    /// The state that one pod's operations leave for later ones. State: `Mutex`.
+    final class Shared: Sendable {
+        let tokens = PodTokens()
+        /// The host paths of the pod's volumes, by name.
+        let volumePlaces = Mutex<[String: String]>([:])
+    }
+
+    let tools: PodTools
+    let shared: Shared
     let snapshot: PodSnapshot
 
-    var tools: PodTools { self.runner.tools }
-    var cri: CRIClient { self.tools.cri }
+    var context: KubeletContext { self.tools.context }
+    var cri: CRIClient { self.context.cri }
     var pod: CoreV1.Pod { self.snapshot.pod }
-    var paths: PodPaths { PodPaths(self.tools.configuration, self.pod.metadata) }
+    var hooks: HookRunner { HookRunner(context: self.context, podIPs: self.snapshot.podIPs) }
+    var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
     /// The fact that answers the action; nil when there is none, because the task was cancelled.
     func perform(_ action: PodAction) async -> PodInput? {
@@ -46,7 +56,7 @@ struct PodOperation: Sendable {
         while !Task.isCancelled {
             do throws(CRIError) {
                 let known = self.snapshot.observation
-                let observation = try await observer.observe(podUID: self.runner.uid, known: known)
+                let observation = try await observer.observe(podUID: self.pod.metadata.uid, known: known)
                 return .observed(.success(observation))
             } catch {
                 try? await ContinuousClock().sleep(for: .seconds(1))
@@ -60,8 +70,8 @@ struct PodOperation: Sendable {
     private func sandboxBuilder() async throws -> SandboxConfigBuilder {
         SandboxConfigBuilder(
             pod: self.pod,
-            configuration: self.tools.configuration,
-            hostResolver: ResolverConfiguration(ofHostAt: self.tools.configuration.resolvConfPath),
+            configuration: self.context.configuration,
+            hostResolver: ResolverConfiguration(ofHostAt: self.context.configuration.resolvConfPath),
             users: try await self.tools.users.namespace(for: self.pod)
         )
     }

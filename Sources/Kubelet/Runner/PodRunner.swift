@@ -10,14 +10,12 @@ internal import Wire
 /// State: the machine belongs to `run`; what tasks share lies in `Mutex`es.
 final class PodRunner: Sendable {
     let uid: String
-    let tools: PodTools
+    private let tools: PodTools
     private let inputs: AsyncStream<PodInput>
     private let inbox: AsyncStream<PodInput>.Continuation
     private let first: CoreV1.Pod
     let statuses = StatusWriter()
-    let tokens = PodTokens()
-    /// Where the pod's volumes are on the host, by name.
-    let volumePlaces = Mutex<[String: String]>([:])
+    let shared = PodOperation.Shared()
     /// The pod as it is now, with the status as last computed.
     private let shown: Mutex<CoreV1.Pod>
     /// The pod's object is gone: nobody can write anything of it, nor is the node allowed to ask for it.
@@ -42,6 +40,8 @@ final class PodRunner: Sendable {
         self.inbox.yield(.desired(pod))
     }
 
+    private var context: KubeletContext { self.tools.context }
+
     /// Tells the pod of a fact.
     func send(_ input: PodInput) {
         // The object that shows a static pod is still there.
@@ -62,12 +62,12 @@ final class PodRunner: Sendable {
     /// Runs until the pod is gone for good, or the task is cancelled; what runs then goes on running. A pod that is
     /// refused fails before anything of it begins.
     func run(refusal: PodEnd?) async {
-        var machine = PodMachine(pod: self.first, node: self.tools.node, now: self.tools.clock.now())
+        var machine = PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now())
         if let refusal { self.send(.ended(refusal)) } else { await self.admit() }
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
-                let actions = machine.handle(input, now: self.tools.steady.now(), wall: self.tools.clock.now())
+                let actions = machine.handle(input, now: self.context.steady.now(), wall: self.context.clock.now())
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.compareStatus(machine, after: input)
@@ -104,7 +104,8 @@ final class PodRunner: Sendable {
             // A probe that is kept waiting on this side says nothing of its container.
             let priority: TaskPriority? = if case .probe = action { .high } else { nil }
             group.addTask(priority: priority) {
-                if let input = await PodOperation(runner: self, snapshot: snapshot).perform(action) { self.send(input) }
+                let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
+                if let input = await operation.perform(action) { self.send(input) }
             }
         }
     }
@@ -114,16 +115,16 @@ final class PodRunner: Sendable {
     private static let sleepMax = Duration.seconds(60)
 
     private func wake(at due: Instant, in group: inout DiscardingTaskGroup) {
-        let moment = min(due, self.tools.steady.now() + Self.sleepMax)
+        let moment = min(due, self.context.steady.now() + Self.sleepMax)
         let isEarliest = self.wakeAt.withLock { current -> Bool in
-            if let current, current <= moment, current > self.tools.steady.now() { return false }
+            if let current, current <= moment, current > self.context.steady.now() { return false }
             current = moment
             return true
         }
         guard isEarliest else { return }
         group.addTask {
             do {
-                try await ContinuousClock().sleep(for: moment - self.tools.steady.now())
+                try await ContinuousClock().sleep(for: moment - self.context.steady.now())
             } catch {
                 return
             }
@@ -147,16 +148,16 @@ final class PodRunner: Sendable {
 
     /// Writes the pod's status until the pod has ended, and then deletes its object.
     private func showStatus() async {
-        guard await self.statuses.run(self.tools.cluster, self.tools.logger) else { return }
+        guard await self.statuses.run(self.tools.cluster, self.context.logger) else { return }
         let pod = self.pod
         var delay = Duration.milliseconds(100)
         while !Task.isCancelled {
             do {
                 if !self.isGone.withLock({ $0 }) { try await self.tools.cluster.delete(pod) }
-                await PodOperation.removeLogs(PodPaths(self.tools.configuration, pod.metadata).logs)
+                await PodOperation.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
                 return self.send(.objectDeleted)
             } catch {
-                self.tools.logger.debug(
+                self.context.logger.debug(
                     "could not delete a pod that has ended",
                     metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
                 )

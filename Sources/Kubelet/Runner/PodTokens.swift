@@ -17,7 +17,9 @@ final class PodTokens: Sendable {
         _ projection: CoreV1.ServiceAccountTokenProjection,
         _ tools: PodTools
     ) async throws -> PayloadBuilder.Token {
-        try await self.token(projection, tools.clockWatcher) { try await tools.cluster.token(for: pod, projection) }
+        try await self.token(projection, tools.context.clockWatcher) {
+            try await tools.cluster.token(for: pod, projection)
+        }
     }
 
     /// - Parameter ask: gets a new one.

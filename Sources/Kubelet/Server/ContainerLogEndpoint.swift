@@ -7,7 +7,7 @@ internal import Wire
 
 /// Streams a container's log: `/containerLogs/{namespace}/{pod}/{container}`.
 struct ContainerLogEndpoint {
-    let tools: PodTools
+    let context: KubeletContext
     let pods: PodManager
 
     func respond(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
@@ -18,12 +18,12 @@ struct ContainerLogEndpoint {
         let options: LogOptions
         let restart: Int32
         do {
-            options = try LogOptions(query: target.query, now: self.tools.clock.now())
+            options = try LogOptions(query: target.query, now: self.context.clock.now())
             restart = try ContainerLogChoice.restart(of: container, in: pod, previous: options.previous)
         } catch {
             return try await KubeletHandler.reply(response, 400, "\(error)\n")
         }
-        let logs = PodPaths(self.tools.configuration, pod.metadata).logs
+        let logs = PodPaths(self.context.configuration, pod.metadata).logs
         let path = "\(logs)/\(ContainerConfigBuilder.logPath(container, restartCount: restart))"
         guard Files.exists(path) else {
             let text = "failed to open log file \"\(path)\": no such file or directory"

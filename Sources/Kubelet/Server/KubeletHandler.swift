@@ -8,7 +8,8 @@ internal import Wire
 
 /// Answers the requests to the kubelet's server.
 struct KubeletHandler: HTTPHandler {
-    let tools: PodTools
+    let context: KubeletContext
+    let provider: StatsProvider
     let pods: PodManager
     let streams: RuntimeStreams
     let access: KubeletAccess
@@ -34,7 +35,7 @@ struct KubeletHandler: HTTPHandler {
         case "healthz": try await Self.reply(response, 200, "ok")
         case "metrics": try await self.metrics(target, response)
         case "configz" where target.segments.count == 1:
-            let settings = ConfigurationEndpoint(configuration: self.tools.configuration).json
+            let settings = ConfigurationEndpoint(configuration: self.context.configuration).json
             try await Self.reply(response, 200, settings.encoded, type: "application/json")
         case "logs" where request.head.method == "GET": try await Self.logs(request.head.path, target, response)
         case "pods":
@@ -42,10 +43,15 @@ struct KubeletHandler: HTTPHandler {
             try await Self.reply(response, 200, list.json(), type: "application/json")
         case "stats" where target.segments == ["stats", "summary"]:
             let isShort = target.query["only_cpu_and_memory"] == "true"
-            let summary = await StatsSummary(tools: self.tools, pods: self.pods, isShort: isShort).make()
+            let summary = await StatsSummary(
+                context: self.context,
+                provider: self.provider,
+                pods: self.pods,
+                isShort: isShort
+            ).make()
             try await Self.reply(response, 200, summary.encoded, type: "application/json")
         case "containerLogs" where target.segments.count == 4:
-            try await ContainerLogEndpoint(tools: self.tools, pods: self.pods).respond(target, response)
+            try await ContainerLogEndpoint(context: self.context, pods: self.pods).respond(target, response)
         case "exec" where (4...5).contains(target.segments.count),
             "attach" where (4...5).contains(target.segments.count),
             "portForward" where (3...4).contains(target.segments.count):
@@ -57,7 +63,7 @@ struct KubeletHandler: HTTPHandler {
     }
 
     private func metrics(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
-        let metrics = KubeletMetrics(tools: self.tools, pods: self.pods)
+        let metrics = KubeletMetrics(context: self.context, provider: self.provider, pods: self.pods)
         guard let text = await metrics.text(target.segments.dropFirst()) else {
             return try await Self.reply(response, 404, "404 page not found\n")
         }
@@ -80,11 +86,11 @@ struct KubeletHandler: HTTPHandler {
         ]
         let path = known.contains(first) ? first : "other"
         let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"
-        self.tools.counters.count(KubeletCounters.Request(method: method, path: path, isLongRunning: isLong))
+        self.provider.counters.count(KubeletCounters.Request(method: method, path: path, isLongRunning: isLong))
     }
 
     private var streamEndpoint: StreamEndpoint {
-        StreamEndpoint(tools: self.tools, pods: self.pods, streams: self.streams)
+        StreamEndpoint(context: self.context, pods: self.pods, streams: self.streams)
     }
 
     static func reply(_ response: HTTPResponseWriter, _ status: Int, _ text: String) async throws {

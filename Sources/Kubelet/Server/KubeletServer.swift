@@ -14,11 +14,12 @@ final class KubeletServer: Sendable {
     init(
         port: Int,
         certificate: RenewableCertificate,
-        tools: PodTools,
+        context: KubeletContext,
+        provider: StatsProvider,
         pods: PodManager,
         client: KubernetesClient?
     ) throws {
-        let configuration = tools.configuration
+        let configuration = context.configuration
         self.server = try HTTPServer(
             addresses: [.tcp(host: configuration.address, port: port)],
             tls: TLSServerConfiguration(
@@ -26,17 +27,18 @@ final class KubeletServer: Sendable {
                 clientCAPEM: configuration.clientCAPEM,
                 clientCertificates: configuration.clientCAPEM == nil ? .none : .optional
             ),
-            logger: tools.logger,
+            logger: context.logger,
             handler: KubeletHandler(
-                tools: tools,
+                context: context,
+                provider: provider,
                 pods: pods,
-                streams: RuntimeStreams(logger: tools.logger),
+                streams: RuntimeStreams(logger: context.logger),
                 access: KubeletAccess(
-                    nodeName: tools.node.name,
+                    nodeName: context.node.name,
                     options: configuration.access,
                     client: client,
-                    clock: tools.clock,
-                    logger: tools.logger
+                    clock: context.clock,
+                    logger: context.logger
                 )
             )
         )

@@ -18,12 +18,21 @@ struct KubeletServing: Sendable {
     private let logger: Logger
 
     /// Nil when the kubelet is to serve nothing.
-    init?(tools: PodTools, pods: PodManager, client: KubernetesClient?) throws {
-        let configuration = tools.configuration
+    init?(context: KubeletContext, provider: StatsProvider, pods: PodManager, client: KubernetesClient?) throws {
+        let configuration = context.configuration
         guard let port = configuration.port else { return nil }
         self.port = port
-        self.logger = tools.logger
-        self.make = { try KubeletServer(port: port, certificate: $0, tools: tools, pods: pods, client: client) }
+        self.logger = context.logger
+        self.make = {
+            try KubeletServer(
+                port: port,
+                certificate: $0,
+                context: context,
+                provider: provider,
+                pods: pods,
+                client: client
+            )
+        }
         if let certificate = configuration.serverCertificate {
             self.server = try self.make(certificate)
             self.renew = nil
@@ -32,15 +41,15 @@ struct KubeletServing: Sendable {
         }
         guard let directory = configuration.certificateDirectory else { return nil }
         guard configuration.requestsServerCertificate, let client else {
-            let certificate = RenewableCertificate(try Self.selfSigned(in: directory, tools))
+            let certificate = RenewableCertificate(try Self.selfSigned(in: directory, context))
             self.server = try self.make(certificate)
-            self.renew = { try certificate.renew(Self.selfSigned(in: directory, tools)) }
+            self.renew = { try certificate.renew(Self.selfSigned(in: directory, context)) }
             self.requested = nil
             return
         }
         self.server = nil
         self.renew = nil
-        self.requested = Self.request(from: client, in: directory, tools)
+        self.requested = Self.request(from: client, in: directory, context)
     }
 
     /// Starts listening where that is possible at once; returns the port.
@@ -87,37 +96,37 @@ struct KubeletServing: Sendable {
     private static func request(
         from client: KubernetesClient,
         in directory: String,
-        _ tools: PodTools
+        _ context: KubeletContext
     ) -> (CertificateManager, AsyncStream<KeyPair>) {
-        var profile = KubeletCredentials.profile(nodeName: tools.node.name)
+        var profile = KubeletCredentials.profile(nodeName: context.node.name)
         profile.usages = [.server]
-        profile.dnsNames = [tools.node.name]
-        profile.ipAddresses = tools.node.ips
+        profile.dnsNames = [context.node.name]
+        profile.ipAddresses = context.node.ips
         let (pairs, door) = AsyncStream.makeStream(of: KeyPair.self)
         let store = CertificateStore(directory: directory, name: "kubelet-server")
         let manager = CertificateManager(
             CertificateManager.Plan(profile: profile, signer: .serving, store: store),
-            requester: CertificateRequester(client: client, clock: tools.clock),
-            logger: tools.logger
+            requester: CertificateRequester(client: client, clock: context.clock),
+            logger: context.logger
         ) { door.yield($0) }
         if let pair = manager.current { door.yield(pair) }
         return (manager, pairs)
     }
 
     /// One that nobody vouches for; made anew when a third of its year is left.
-    private static func selfSigned(in directory: String, _ tools: PodTools) throws -> KeyPair {
+    private static func selfSigned(in directory: String, _ context: KubeletContext) throws -> KeyPair {
         let (certificate, key) = ("\(directory)/kubelet.crt", "\(directory)/kubelet.key")
-        let now = tools.clock.now()
+        let now = context.clock.now()
         if let pair = try KeyPair.read(certificatePath: certificate, keyPath: key) {
             let found = try PeerCertificate(pem: pair.certificatePEM)
             if found.isValid(at: now), found.isValid(at: now + (found.notAfter - found.notBefore) / 3) { return pair }
         }
         let time = now.secondsSinceEpoch
-        let authority = try CertificateAuthority(commonName: "\(tools.node.name)-ca@\(time)", now: now)
+        let authority = try CertificateAuthority(commonName: "\(context.node.name)-ca@\(time)", now: now)
         let profile = CertificateProfile(
-            commonName: "\(tools.node.name)@\(time)",
-            dnsNames: [tools.node.name],
-            ipAddresses: tools.node.ips,
+            commonName: "\(context.node.name)@\(time)",
+            dnsNames: [context.node.name],
+            ipAddresses: context.node.ips,
             usages: [.server]
         )
         var pair = try authority.issue(profile, now: now)

@@ -9,7 +9,7 @@ internal import Wire
 /// The paths are `/exec/{namespace}/{pod}/{container}` and `/exec/{namespace}/{pod}/{uid}/{container}`, the same for
 /// `attach` and `run`, and `/portForward/{namespace}/{pod}` with or without a uid.
 struct StreamEndpoint {
-    let tools: PodTools
+    let context: KubeletContext
     let pods: PodManager
     let streams: RuntimeStreams
 
@@ -48,7 +48,7 @@ struct StreamEndpoint {
         let command = (target.query["cmd"] ?? "").split(separator: " ").map(String.init)
         do {
             let container = try await self.container(target.segments[target.segments.count - 1], of: pod)
-            let result = try await self.tools.cri.execSync(container, command, timeout: .zero)
+            let result = try await self.context.cri.execSync(container, command, timeout: .zero)
             var text = String(decoding: result.stdout + result.stderr, as: UTF8.self)
             if result.exitCode != 0 {
                 text += "command '\(command.joined(separator: " "))' exited with \(result.exitCode): \n"
@@ -86,7 +86,7 @@ struct StreamEndpoint {
     ) async throws -> String {
         let id = try await self.container(name, of: pod)
         guard kind == "attach" else {
-            return try await self.tools.cri.exec(
+            return try await self.context.cri.exec(
                 CRI.ExecRequest {
                     $0.containerId = id
                     $0.cmd = options.command
@@ -99,7 +99,7 @@ struct StreamEndpoint {
         }
         // The container has a terminal or has none, whatever is asked for.
         let terminal = pod.spec.allContainers.first { $0.name == name }?.tty ?? options.terminal
-        return try await self.tools.cri.attach(
+        return try await self.context.cri.attach(
             CRI.AttachRequest {
                 $0.containerId = id
                 $0.tty = terminal
@@ -112,11 +112,11 @@ struct StreamEndpoint {
 
     private func portForward(_ pod: CoreV1.Pod, _ target: RequestTarget) async throws -> String {
         let labels = [KubernetesLabel.podUID: pod.metadata.uid]
-        let sandboxes = try await self.tools.cri.listPodSandboxes(labels: labels)
+        let sandboxes = try await self.context.cri.listPodSandboxes(labels: labels)
         guard let sandbox = sandboxes.filter({ $0.state == .sandboxReady }).max(by: { $0.createdAt < $1.createdAt })
         else { throw OperationError("pod \(pod.metadata.name) has no running sandbox") }
         let ports = (target.query["port"] ?? "").split(separator: ",").compactMap { Int32($0) }
-        return try await self.tools.cri.portForward(
+        return try await self.context.cri.portForward(
             CRI.PortForwardRequest {
                 $0.podSandboxId = sandbox.id
                 $0.port = ports
@@ -127,7 +127,7 @@ struct StreamEndpoint {
     /// The runtime's id of the container that runs under a name.
     private func container(_ name: String, of pod: CoreV1.Pod) async throws -> String {
         let labels = [KubernetesLabel.podUID: pod.metadata.uid, KubernetesLabel.containerName: name]
-        let containers = try await self.tools.cri.listContainers(labels: labels)
+        let containers = try await self.context.cri.listContainers(labels: labels)
         guard let newest = containers.max(by: { $0.createdAt < $1.createdAt }) else {
             throw OperationError("container not found (\"\(name)\")")
         }

@@ -5,7 +5,9 @@ internal import Logging
 
 /// Ends the node's pods in good order when the machine shuts down.
 struct ShutdownManager: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
+    let shutdown: ShutdownBoard
+    let news: Doorbell
     let pods: PodManager
     let source: any ShutdownSource
 
@@ -21,7 +23,7 @@ struct ShutdownManager: Sendable {
                 try await self.source.follow { await self.handle($0) }
             } catch {
                 guard !Task.isCancelled else { return }
-                self.tools.logger.warning(
+                self.context.logger.warning(
                     "cannot hold up the machine's shutdown",
                     metadata: [LogKey.error: "\(error)"]
                 )
@@ -32,11 +34,11 @@ struct ShutdownManager: Sendable {
     }
 
     private func handle(_ isShuttingDown: Bool) async {
-        self.tools.shutdown.isShuttingDown = isShuttingDown
-        self.tools.news.ring()
+        self.shutdown.isShuttingDown = isShuttingDown
+        self.news.ring()
         guard isShuttingDown else { return }
-        let plan = ShutdownPlan(self.pods.pods, self.tools.configuration.shutdownPeriods)
-        self.tools.logger.info("the machine shuts down", metadata: ["steps": "\(plan.steps.count)"])
+        let plan = ShutdownPlan(self.pods.pods, self.context.configuration.shutdownPeriods)
+        self.context.logger.info("the machine shuts down", metadata: ["steps": "\(plan.steps.count)"])
         for step in plan.steps { await self.end(step) }
     }
 

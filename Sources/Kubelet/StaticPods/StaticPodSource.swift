@@ -8,7 +8,7 @@ internal import Wire
 /// Runs the pods of the manifest directory, and shows them to the API server by mirrors.
 final class StaticPodSource: Sendable {
     private let path: String
-    private let tools: PodTools
+    private let context: KubeletContext
     private let pods: PodManager
     private let client: KubernetesClient?
     private let cluster: APICluster?
@@ -16,9 +16,9 @@ final class StaticPodSource: Sendable {
     private static let interval = Duration.seconds(5)
     private static let retryInterval = Duration.seconds(1)
 
-    init(path: String, tools: PodTools, pods: PodManager, client: KubernetesClient?, cluster: APICluster?) {
+    init(path: String, context: KubeletContext, pods: PodManager, client: KubernetesClient?, cluster: APICluster?) {
         self.path = path
-        self.tools = tools
+        self.context = context
         self.pods = pods
         self.client = client
         self.cluster = cluster
@@ -41,7 +41,7 @@ final class StaticPodSource: Sendable {
     /// Starts what is new and ends what is gone.
     @discardableResult
     func scan(_ complaints: inout Set<String>) async -> [CoreV1.Pod] {
-        let (directory, nodeName, now) = (self.path, self.tools.node.name, self.tools.clock.now())
+        let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
         let results = (try? await BlockingWork.run { try Self.read(directory, nodeName: nodeName, now: now) }) ?? []
         var wanted: [CoreV1.Pod] = []
         for result in results {
@@ -49,7 +49,7 @@ final class StaticPodSource: Sendable {
             case .success(let pod): wanted.append(pod)
             case .failure(let error):
                 guard complaints.insert(error.description).inserted else { continue }
-                self.tools.logger.warning("could not use a manifest", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.warning("could not use a manifest", metadata: [LogKey.error: "\(error)"])
             }
         }
         let uids = Set(wanted.map(\.metadata.uid))
@@ -104,11 +104,11 @@ final class StaticPodSource: Sendable {
             } catch let error as StatusError where error.isNotFound {
                 // It is made below.
             }
-            let node: CoreV1.Node = try await client.get(name: self.tools.node.name)
+            let node: CoreV1.Node = try await client.get(name: self.context.node.name)
             self.adopt(try await client.create(Manifest.mirror(of: pod, node: node)), of: pod, cluster)
             return true
         } catch {
-            self.tools.logger.debug(
+            self.context.logger.debug(
                 "could not show a static pod",
                 metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
             )

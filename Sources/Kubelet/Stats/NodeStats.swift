@@ -8,19 +8,20 @@ struct NodeStats {
     /// By which its rate is known.
     static let name = "node"
 
-    let tools: PodTools
+    let context: KubeletContext
+    let provider: StatsProvider
     let fields: StatsFields
     let isShort: Bool
 
     func make() async -> JSONValue {
-        var node: JSONObject = ["nodeName": .string(self.tools.node.name)]
+        var node: JSONObject = ["nodeName": .string(self.context.node.name)]
         if let time = ProcessorTime.read() {
             let start = Instant(nanosecondsSinceEpoch: 0) + .seconds(time.startedAt)
-            let rate = self.tools.rates.rate(
+            let rate = self.provider.rates.rate(
                 of: Self.name,
                 nanoseconds: time.nanoseconds,
                 age: self.fields.now - start,
-                now: self.tools.steady.now()
+                now: self.context.steady.now()
             )
             node["startTime"] = StatsFields.time(start)
             node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate)
@@ -28,14 +29,14 @@ struct NodeStats {
         node["memory"] = Files.line("/proc/meminfo").flatMap(self.memory)
         guard !self.isShort else { return .object(node) }
         node["network"] = Files.line("/proc/net/dev").flatMap { self.fields.network(Self.interfaces($0)) }
-        if let usage = try? self.tools.system.usage(ofFileSystemAt: self.tools.configuration.rootDirectory) {
+        if let usage = try? self.context.system.usage(ofFileSystemAt: self.context.configuration.rootDirectory) {
             node["fs"] = .object(self.fields.files(usage))
         }
-        if let images = try? await self.tools.cri.imageFileSystem() {
+        if let images = try? await self.context.cri.imageFileSystem() {
             let files = self.fields.files(
                 bytes: images.usedBytes.value,
                 inodes: images.inodesUsed.value,
-                on: try? self.tools.system.usage(ofFileSystemAt: images.fsId.mountpoint)
+                on: try? self.context.system.usage(ofFileSystemAt: images.fsId.mountpoint)
             )
             node["runtime"] = ["imageFs": .object(files), "containerFs": .object(files)]
         }

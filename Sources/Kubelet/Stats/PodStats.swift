@@ -5,7 +5,8 @@ internal import Wire
 
 /// One pod's part of `/stats/summary`.
 struct PodStats {
-    let tools: PodTools
+    let context: KubeletContext
+    let provider: StatsProvider
     let fields: StatsFields
     let pod: CoreV1.Pod
     let sandbox: CRI.PodSandboxStats
@@ -27,8 +28,8 @@ struct PodStats {
         ]
         var containers: [JSONValue] = []
         var used = DirectoryUsage()
-        let root = self.tools.configuration.rootDirectory
-        let system = isShort ? nil : try? self.tools.system.usage(ofFileSystemAt: root)
+        let root = self.context.configuration.rootDirectory
+        let system = isShort ? nil : try? self.context.system.usage(ofFileSystemAt: root)
         for stats in self.containers {
             var fields = self.common(stats)
             if !isShort {
@@ -57,7 +58,7 @@ struct PodStats {
         return .object(result)
     }
 
-    private var paths: PodPaths { PodPaths(self.tools.configuration, self.pod.metadata) }
+    private var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
     private func common(_ stats: CRI.ContainerStats) -> JSONObject {
         let start = self.createdAt[stats.attributes.id] ?? self.fields.now
@@ -71,11 +72,11 @@ struct PodStats {
     /// As the runtime says it, if it does.
     private func rate(of name: String, _ usage: CRI.CpuUsage, since start: Instant) -> UInt64 {
         guard usage.usageNanoCores.value == 0 else { return usage.usageNanoCores.value }
-        return self.tools.rates.rate(
+        return self.provider.rates.rate(
             of: name,
             nanoseconds: usage.usageCoreNanoSeconds.value,
             age: self.fields.now - start,
-            now: self.tools.steady.now()
+            now: self.context.steady.now()
         )
     }
 
@@ -85,7 +86,7 @@ struct PodStats {
         for volume in self.pod.spec.volumes {
             let source = volume.volumeSource
             guard source.hostPath == nil, let place = self.places[volume.name] else { continue }
-            let own = await self.tools.usage(ofVolumeAt: place, self.pod) ?? system
+            let own = await self.provider.usage(ofVolumeAt: place, self.pod) ?? system
             var fields: JSONObject
             if let claim = source.persistentVolumeClaim {
                 // A disk of its own: a walk through it would take too long.

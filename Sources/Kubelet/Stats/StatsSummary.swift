@@ -5,15 +5,21 @@ internal import Wire
 
 /// What the node and its pods use, as `/stats/summary` says it.
 struct StatsSummary {
-    let tools: PodTools
+    let context: KubeletContext
+    let provider: StatsProvider
     let pods: PodManager
     /// Leaves out everything but processors and memory, which is quick.
     let isShort: Bool
 
     func make() async -> JSONValue {
-        let fields = StatsFields(now: self.tools.clock.now())
-        let node = await NodeStats(tools: self.tools, fields: fields, isShort: self.isShort).make()
-        let cri = self.tools.cri
+        let fields = StatsFields(now: self.context.clock.now())
+        let node = await NodeStats(
+            context: self.context,
+            provider: self.provider,
+            fields: fields,
+            isShort: self.isShort
+        ).make()
+        let cri = self.context.cri
         let containers = Dictionary(grouping: (try? await cri.listContainerStats()) ?? []) {
             $0.attributes.labels[KubernetesLabel.podUID] ?? ""
         }
@@ -28,7 +34,8 @@ struct StatsSummary {
         for pod in self.pods.pods {
             guard let sandbox = byPod[pod.metadata.uid] else { continue }
             let stats = PodStats(
-                tools: self.tools,
+                context: self.context,
+                provider: self.provider,
                 fields: fields,
                 pod: pod,
                 sandbox: sandbox,
@@ -39,7 +46,7 @@ struct StatsSummary {
             pods.append(await stats.make(isShort: self.isShort))
         }
         let ids = containers.values.joined().map(\.attributes.id)
-        self.tools.rates.keep(only: Set(ids + byPod.keys + [NodeStats.name]))
+        self.provider.rates.keep(only: Set(ids + byPod.keys + [NodeStats.name]))
         return ["node": node, "pods": .array(pods)]
     }
 }

@@ -6,7 +6,9 @@ internal import Wire
 /// Makes volumes of running pods larger once their persistent volumes are, where a CSI driver leaves a part of that to
 /// the node: a file system that has to grow, for one.
 struct VolumeExpander: Sendable {
-    let tools: PodTools
+    let context: KubeletContext
+    let cluster: any PodCluster
+    let csi: CSIMounter?
     let pods: PodManager
 
     private static let interval = Duration.seconds(60)
@@ -24,9 +26,9 @@ struct VolumeExpander: Sendable {
     }
 
     func expand() async {
-        guard let csi = self.tools.csi else { return }
+        guard let csi = self.csi else { return }
         for pod in self.pods.pods where pod.status.phase == "Running" {
-            let directory = PodPaths(self.tools.configuration, pod.metadata).root
+            let directory = PodPaths(self.context.configuration, pod.metadata).root
             let places = self.pods.volumePlaces(uid: pod.metadata.uid)
             for volume in pod.spec.volumes {
                 guard let name = pod.claimName(of: volume), let place = places[volume.name],
@@ -35,7 +37,7 @@ struct VolumeExpander: Sendable {
                 do {
                     try await self.expand(claim: name, of: pod, at: place, directory, csi)
                 } catch {
-                    self.tools.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
+                    self.cluster.record(.warning("VolumeResizeFailed", "\(error)"), about: pod)
                 }
             }
         }
@@ -48,12 +50,12 @@ struct VolumeExpander: Sendable {
         _ directory: String,
         _ csi: CSIMounter
     ) async throws {
-        guard var claim = try await self.tools.cluster.claim(name, namespace: pod.metadata.namespace),
+        guard var claim = try await self.cluster.claim(name, namespace: pod.metadata.namespace),
             let has = claim.status.capacity["storage"], let wanted = claim.spec.resources.requests["storage"],
             has.amount < wanted.amount
         else { return }
         // It is the volume that says how far its controller has come.
-        let persistent = try await self.tools.cluster.volume(ofClaim: name, for: pod)
+        let persistent = try await self.cluster.volume(ofClaim: name, for: pod)
         guard let size = persistent.spec.capacity["storage"], has.amount < size.amount,
             let volume = CSIVolume(persistent, isReadOnly: false)
         else { return }
@@ -67,8 +69,8 @@ struct VolumeExpander: Sendable {
         claim.status.conditions.removeAll { Self.conditions.contains($0.type) }
         claim.status.allocatedResourceStatuses["storage"] = nil
         // When another has written meanwhile, the driver is asked once more, which does no harm.
-        try await self.tools.cluster.writeStatus(of: claim)
-        let message = "MountVolume.NodeExpandVolume succeeded \(subject) \(self.tools.node.name)"
-        self.tools.cluster.record(.normal("FileSystemResizeSuccessful", message), about: pod)
+        try await self.cluster.writeStatus(of: claim)
+        let message = "MountVolume.NodeExpandVolume succeeded \(subject) \(self.context.node.name)"
+        self.cluster.record(.normal("FileSystemResizeSuccessful", message), about: pod)
     }
 }
