@@ -1,3 +1,4 @@
+internal import Core
 internal import Synchronization
 internal import Wire
 
@@ -11,6 +12,13 @@ final class EventHub: Sendable {
         var listeners: [Int: AsyncStream<CRI.ContainerEventResponse>.Continuation] = [:]
     }
     private let state = Mutex(State())
+    private let records: RecordStore
+    private let clock: any WallClock
+
+    init(records: RecordStore, clock: any WallClock) {
+        self.records = records
+        self.clock = clock
+    }
 
     /// Events from now on, until the reader goes away.
     func listen() -> AsyncStream<CRI.ContainerEventResponse> {
@@ -29,11 +37,26 @@ final class EventHub: Sendable {
         return stream
     }
 
-    /// Whether anybody listens: making an event takes some work.
-    var hasListeners: Bool { self.state.withLock { !$0.listeners.isEmpty } }
-
-    func publish(_ event: CRI.ContainerEventResponse) {
+    /// Tells those who listen what has happened to a container, or to a sandbox, which is then its own.
+    /// - Parameter record: the sandbox as it was, where it is gone: a kubelet that is not told whose it was looks at
+    ///   every pod.
+    func publish(
+        _ type: CRI.ContainerEventType,
+        of id: String,
+        sandbox sandboxID: String,
+        record: SandboxRecord? = nil
+    ) {
         let listeners = self.state.withLock { Array($0.listeners.values) }
+        // Making an event takes some work.
+        guard !listeners.isEmpty else { return }
+        let sandbox = record ?? self.records.sandboxes[sandboxID]
+        let event = CRI.ContainerEventResponse {
+            $0.containerId = id
+            $0.containerEventType = type
+            $0.createdAt = self.clock.now().nanosecondsSinceEpoch
+            if let sandbox { $0.podSandboxStatus = sandbox.status }
+            $0.containersStatuses = self.records.containers(ofSandbox: sandboxID).map(\.status)
+        }
         for listener in listeners { listener.yield(event) }
     }
 }

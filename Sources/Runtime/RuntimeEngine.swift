@@ -1,85 +1,105 @@
-internal import Core
-internal import Linux
 internal import Logging
-internal import Synchronization
 
-/// What the CRI service works with: the records, the images, the shims and the host. Its operations are in extensions
-/// by subject; requests come from `CRIService`, which knows the wire.
+/// The runtime's parts, put together; each knows only parts that are made before it. Requests come from `CRIService`,
+/// which knows the wire.
 final class RuntimeEngine: Sendable {
-    let configuration: RuntimeConfiguration
-    let paths: RuntimePaths
+    let context: RuntimeContext
     let records: RecordStore
     let images: ImageStore
-    let shims: ShimTable
-    let operations = SerialOperations()
-    let events = EventHub()
-    let exits = ExitBoard()
-    let layers = WritableLayers()
-    let system: any SystemCalls
-    let host: SpecificationBuilder.Host
     let handlers: RuntimeHandlers
-    let networks: NetworkConfigurations
-    let plugins: NetworkPlugins
-    let clock: any WallClock
-    let logger: Logger
-    /// Whether its service has ended: in the same process there may be another by now, whose the containers are.
-    let isRetired = Atomic(false)
+    let events: EventHub
+    let tasks: ContainerTasks
+    let monitor: ExitMonitor
+    let networks: PodNetworks
+    let containers: ContainerManager
+    let sandboxes: SandboxManager
+    let factory: ContainerFactory
+    let sessions: ContainerSessions
+    let collector: StatsCollector
+    let verbose: VerboseInfo
+    let recovery: RuntimeRecovery
 
-    init(
-        _ configuration: RuntimeConfiguration,
-        system: any SystemCalls = LinuxSystemCalls(),
-        clock: any WallClock = SystemWallClock(),
-        logger: Logger
-    ) throws {
-        let paths = RuntimePaths(configuration)
-        let cgroups = CgroupLayout(try system.mountTable())
-        self.configuration = configuration
-        self.paths = paths
-        self.system = system
-        self.clock = clock
-        self.logger = logger
-        self.records = try RecordStore(paths: paths)
-        try paths.restrict()
-        self.images = try ImageStore(directory: paths.images)
+    init(_ configuration: RuntimeConfiguration, logger: Logger) throws {
+        let context = try RuntimeContext(configuration, logger: logger)
+        let records = try RecordStore(paths: context.paths)
+        try context.paths.restrict()
+        (self.context, self.records) = (context, records)
+        self.images = try ImageStore(directory: context.paths.images)
         self.handlers = RuntimeHandlers(
-            usual: try configuration.findOCIRuntime(cgroups),
+            usual: try configuration.findOCIRuntime(context.host.cgroups),
             others: configuration.handlers
         )
-        self.shims = ShimTable(
+        let shims = ShimTable(
             program: try configuration.foreignShimPath ?? configuration.findShim(),
             isForeign: configuration.usesForeignShim,
-            paths: paths,
+            paths: context.paths,
             instance: configuration.address
         )
-        self.host = SpecificationBuilder.Host(
-            cgroups: cgroups,
-            capabilities: CapabilityNames.held(),
-            hasHugePageLimits: cgroups.has(controller: "hugetlb"),
-            hasAppArmor: AppArmorDefault.isSupported,
-            oomScoreMin: OOMScore.lowest()
+        let operations = SerialOperations()
+        self.events = EventHub(records: records, clock: context.clock)
+        self.tasks = ContainerTasks(context: context, records: records, shims: shims, handlers: self.handlers)
+        self.monitor = ExitMonitor(
+            context: context,
+            records: records,
+            shims: shims,
+            operations: operations,
+            events: self.events,
+            tasks: self.tasks
         )
-        self.networks = NetworkConfigurations(directory: configuration.cniConfDir)
-        self.plugins = NetworkPlugins(directories: configuration.cniBinDirs)
+        let namespaces = SandboxNamespaces(context: context)
+        self.networks = PodNetworks(context: context, records: records, operations: operations, monitor: self.monitor)
+        self.containers = ContainerManager(
+            context: context,
+            records: records,
+            shims: shims,
+            operations: operations,
+            events: self.events,
+            tasks: self.tasks,
+            monitor: self.monitor
+        )
+        self.sandboxes = SandboxManager(
+            context: context,
+            records: records,
+            shims: shims,
+            handlers: self.handlers,
+            operations: operations,
+            events: self.events,
+            tasks: self.tasks,
+            monitor: self.monitor,
+            namespaces: namespaces,
+            networks: self.networks,
+            containers: self.containers
+        )
+        self.factory = ContainerFactory(
+            context: context,
+            records: records,
+            images: self.images,
+            shims: shims,
+            operations: operations,
+            events: self.events,
+            tasks: self.tasks,
+            monitor: self.monitor,
+            namespaces: namespaces
+        )
+        self.sessions = ContainerSessions(context: context, records: records, shims: shims)
+        self.collector = StatsCollector(context: context, records: records)
+        self.verbose = VerboseInfo(
+            context: context,
+            records: records,
+            images: self.images,
+            shims: shims,
+            namespaces: namespaces
+        )
+        self.recovery = RuntimeRecovery(
+            context: context,
+            records: records,
+            images: self.images,
+            shims: shims,
+            operations: operations,
+            tasks: self.tasks,
+            monitor: self.monitor,
+            namespaces: namespaces,
+            sandboxes: self.sandboxes
+        )
     }
-
-    /// Nanoseconds since the Unix epoch.
-    var now: Int64 { self.clock.now().nanosecondsSinceEpoch }
-
-    /// Writes what has happened while the disk was full as soon as there is room again. Runs until cancelled.
-    func keepRecords() async throws {
-        var isFull = false
-        while true {
-            try await ContinuousClock().sleep(for: .seconds(5))
-            do {
-                try await BlockingWork.run { try self.records.catchUp() }
-                isFull = false
-            } catch {
-                if !isFull { self.logger.error("cannot write records", metadata: ["\(LogKey.error)": "\(error)"]) }
-                isFull = true
-            }
-        }
-    }
-
-    /// The layers that containers stand on, which no image removal may take away.
-    var layersInUse: Set<String> { Set(self.records.containers.all.flatMap(\.layers)) }
 }

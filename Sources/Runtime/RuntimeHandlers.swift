@@ -57,8 +57,3 @@ final class RuntimeHandlers: Sendable {
         return features?["mountOptions"]?.array.contains(.string("rro")) == true
     }
 }
-
-extension RuntimeEngine {
-    /// The OCI runtime's program for a sandbox's containers.
-    func ociRuntime(of sandbox: SandboxRecord?) -> String { self.handlers.program(sandbox?.runtimeHandler ?? "") }
-}

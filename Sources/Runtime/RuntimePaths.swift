@@ -27,4 +27,10 @@ struct RuntimePaths: Sendable {
     func sandbox(_ id: String) -> String { "\(self.sandboxes)/\(id)" }
     func bundle(_ id: String) -> String { "\(self.bundles)/\(id)" }
     func networkNamespace(_ id: String) -> String { "\(self.networkNamespaces)/\(id)" }
+
+    /// The attach socket, on which a container's shim hands out its output.
+    func attachSocket(_ id: String) -> String { "\(self.sockets)/\(id.prefix(16)).a" }
+
+    /// The FIFO of a container's stdin, if it has one.
+    func inputPipe(_ id: String) -> String { self.bundle(id) + "/stdin" }
 }

@@ -12,21 +12,21 @@ package enum RuntimeReset {
         if Files.exists(paths.sandboxRecords) {
             let engine = try RuntimeEngine(configuration, logger: logger)
             // Containers that run are waited for, so somebody has to see them end.
-            await engine.recover()
+            await engine.recovery.recover()
             for sandbox in engine.records.sandboxes.all {
                 do {
-                    try await engine.removeSandbox(sandbox.id)
+                    try await engine.sandboxes.removeSandbox(sandbox.id)
                 } catch {
                     // A pod whose parts are broken is taken apart without its runtime's help.
                     for container in engine.records.containers(ofSandbox: sandbox.id) {
-                        try? await engine.forget(container: container.id)
+                        try? await engine.tasks.forget(container: container.id)
                     }
-                    try? await engine.unmake(sandbox.id)
+                    try? await engine.sandboxes.unmake(sandbox.id)
                     try? engine.records.sandboxes.remove(sandbox.id)
                 }
             }
-            for group in engine.host.cgroups.directories(configuration.cgroupParent) {
-                try? engine.system.removeCgroup(group)
+            for group in engine.context.host.cgroups.directories(configuration.cgroupParent) {
+                try? engine.context.system.removeCgroup(group)
             }
         }
         if !keepsFiles { try await BlockingWork.run { try self.removeFiles(paths) } }

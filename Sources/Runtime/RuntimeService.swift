@@ -2,7 +2,6 @@ internal import Core
 internal import Linux
 package import Logging
 internal import RPC
-internal import Synchronization
 internal import Transport
 
 /// A container runtime that serves CRI on a unix socket: `martlet runtime`, and the runtime inside `martlet up`.
@@ -29,13 +28,13 @@ package final class RuntimeService: Sendable {
         guard try lock.lock() else {
             throw RuntimeError(.failedPrecondition, "another runtime uses \(self.configuration.state)")
         }
-        await self.engine.recover()
+        await self.engine.recovery.recover()
         try Files.makeDirectories(Files.parent(self.configuration.address))
         // Held by the lock, a socket that is there has no listener.
         try Files.remove(self.configuration.address)
         let streaming = try StreamingServer(engine: self.engine, logger: self.logger)
         try await streaming.bind()
-        let events = self.configuration.usesForeignShim ? ForeignShim.eventServer(self.engine.paths) : nil
+        let events = self.configuration.usesForeignShim ? ForeignShim.eventServer(self.engine.context.paths) : nil
         try await events?.bind()
         let router = GRPCRouter(messageBytesMax: 16 << 20)
         CRIService(engine: self.engine, streaming: streaming).register(on: router)
@@ -45,15 +44,15 @@ package final class RuntimeService: Sendable {
             handler: router
         )
         defer {
-            self.engine.isRetired.store(true, ordering: .releasing)
+            self.engine.monitor.retire()
             withExtendedLifetime(lock) {}
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("streaming server") { try await streaming.run() }
             group.addPart("CRI server") { try await server.run() }
-            group.addPart("upkeep of records") { try await self.engine.keepRecords() }
-            group.addPart("upkeep of networks") { await self.engine.keepNetworks() }
-            group.addPart("upkeep of files") { await self.engine.keepClean() }
+            group.addPart("upkeep of records") { try await self.engine.recovery.keepRecords() }
+            group.addPart("upkeep of networks") { await self.engine.networks.keepAttached() }
+            group.addPart("upkeep of files") { await self.engine.recovery.keepClean() }
             if let events { group.addPart("event server") { try await events.run() } }
             try await group.next()
         }

@@ -19,4 +19,18 @@ struct RecordStore: Sendable {
         try self.sandboxes.catchUp()
         try self.containers.catchUp()
     }
+
+    /// The record of a container in which something can be run now.
+    func runningContainer(_ prefix: String) throws -> ContainerRecord {
+        guard let id = self.containers.id(prefix), let record = self.containers[id] else {
+            throw RuntimeError(.notFound, "container \(prefix) not found")
+        }
+        guard record.state == .running else {
+            throw RuntimeError(.failedPrecondition, "container \(id) is in state \(record.state.rawValue)")
+        }
+        return record
+    }
+
+    /// The layers that containers stand on, which no image removal may take away.
+    var layersInUse: Set<String> { Set(self.containers.all.flatMap(\.layers)) }
 }

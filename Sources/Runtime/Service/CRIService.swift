@@ -50,7 +50,7 @@ struct CRIService: Sendable {
             $0.status = true
         }
         do {
-            _ = try engine.networks.current()
+            try engine.networks.checkReady()
         } catch {
             network.status = false
             network.reason = "NetworkPluginNotReady"
@@ -69,7 +69,9 @@ struct CRIService: Sendable {
             $0.runtimeHandlers = engine.handlers.status()
             $0.features = CRI.RuntimeFeatures { $0.supplementalGroupsPolicy = true }
             if verbose {
-                $0.info = ["ociRuntime": engine.handlers.program(""), "cgroups": engine.host.cgroups.mode.rawValue]
+                $0.info = [
+                    "ociRuntime": engine.handlers.program(""), "cgroups": engine.context.host.cgroups.mode.rawValue,
+                ]
             }
         }
     }
@@ -77,15 +79,15 @@ struct CRIService: Sendable {
     private func registerSandboxes(_ router: GRPCRouter) {
         let engine = self.engine
         router.register(Methods.runPodSandbox) { request, _ in
-            let id = try await engine.runSandbox(request.config, handler: request.runtimeHandler)
+            let id = try await engine.sandboxes.runSandbox(request.config, handler: request.runtimeHandler)
             return CRI.RunPodSandboxResponse { $0.podSandboxId = id }
         }
         router.register(Methods.stopPodSandbox) { request, _ in
-            try await engine.stopSandbox(request.podSandboxId)
+            try await engine.sandboxes.stopSandbox(request.podSandboxId)
             return CRI.StopPodSandboxResponse()
         }
         router.register(Methods.removePodSandbox) { request, _ in
-            try await engine.removeSandbox(request.podSandboxId)
+            try await engine.sandboxes.removeSandbox(request.podSandboxId)
             return CRI.RemovePodSandboxResponse()
         }
         router.register(Methods.podSandboxStatus) { request, _ in
@@ -93,12 +95,12 @@ struct CRIService: Sendable {
             else {
                 throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found")
             }
-            let info = request.verbose ? try await engine.info(of: record) : [:]
+            let info = request.verbose ? try await engine.verbose.info(of: record) : [:]
             return CRI.PodSandboxStatusResponse {
                 $0.info = info
-                $0.status = engine.status(of: record)
-                $0.containersStatuses = engine.records.containers(ofSandbox: id).map(engine.status)
-                $0.timestamp = engine.now
+                $0.status = record.status
+                $0.containersStatuses = engine.records.containers(ofSandbox: id).map(\.status)
+                $0.timestamp = engine.context.now
             }
         }
         router.register(Methods.listPodSandbox) { request, _ in
@@ -107,33 +109,33 @@ struct CRIService: Sendable {
             let records = engine.records.sandboxes.all(with: filter.labelSelector).filter { record in
                 record.isComplete && record.id.hasPrefix(filter.id) && state ?? record.state == record.state
             }
-            return CRI.ListPodSandboxResponse { $0.items = records.map(engine.summary) }
+            return CRI.ListPodSandboxResponse { $0.items = records.map(\.summary) }
         }
     }
 
     private func registerContainers(_ router: GRPCRouter) {
         let engine = self.engine
         router.register(Methods.createContainer) { request, _ in
-            let id = try await engine.createContainer(request)
+            let id = try await engine.factory.createContainer(request)
             return CRI.CreateContainerResponse { $0.containerId = id }
         }
         router.register(Methods.startContainer) { request, _ in
-            try await engine.startContainer(request.containerId)
+            try await engine.containers.startContainer(request.containerId)
             return CRI.StartContainerResponse()
         }
         router.register(Methods.stopContainer) { request, _ in
-            try await engine.stopContainer(request.containerId, graceSeconds: request.timeout)
+            try await engine.containers.stopContainer(request.containerId, graceSeconds: request.timeout)
             return CRI.StopContainerResponse()
         }
         router.register(Methods.removeContainer) { request, _ in
-            try await engine.removeContainer(request.containerId)
+            try await engine.containers.removeContainer(request.containerId)
             return CRI.RemoveContainerResponse()
         }
         router.register(Methods.containerStatus) { request, _ in
             let record = try Self.container(engine, request.containerId)
-            let info = request.verbose ? try await engine.info(of: record) : [:]
+            let info = request.verbose ? try await engine.verbose.info(of: record) : [:]
             return CRI.ContainerStatusResponse {
-                $0.status = engine.status(of: record)
+                $0.status = record.status
                 $0.info = info
             }
         }
@@ -145,18 +147,18 @@ struct CRIService: Sendable {
                     && record.sandboxID.hasPrefix(filter.podSandboxId)
                     && state ?? record.state.wire == record.state.wire
             }
-            return CRI.ListContainersResponse { $0.containers = records.map(engine.summary) }
+            return CRI.ListContainersResponse { $0.containers = records.map(\.summary) }
         }
         router.register(Methods.updateContainerResources) { request, _ in
-            try await engine.updateResources(request.containerId, request.linux)
+            try await engine.containers.updateResources(request.containerId, request.linux)
             return CRI.UpdateContainerResourcesResponse()
         }
         router.register(Methods.reopenContainerLog) { request, _ in
-            try engine.reopenLog(request.containerId)
+            try engine.containers.reopenLog(request.containerId)
             return CRI.ReopenContainerLogResponse()
         }
         router.register(Methods.execSync) { request, _ in
-            try await engine.execSync(request)
+            try await engine.sessions.execSync(request)
         }
     }
 
@@ -171,7 +173,7 @@ struct CRIService: Sendable {
         let engine = self.engine
         router.register(Methods.containerStats) { request, _ in
             let record = try Self.container(engine, request.containerId)
-            let stats = try await BlockingWork.run { engine.stats(of: record) }
+            let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
             return CRI.ContainerStatsResponse { $0.stats = stats }
         }
         router.register(Methods.listContainerStats) { request, _ in
@@ -180,7 +182,7 @@ struct CRIService: Sendable {
                 record.state == .running && record.id.hasPrefix(filter.id)
                     && record.sandboxID.hasPrefix(filter.podSandboxId)
             }
-            let stats = try await BlockingWork.run { records.map(engine.stats) }
+            let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
             return CRI.ListContainerStatsResponse { $0.stats = stats }
         }
         router.register(Methods.podSandboxStats) { request, _ in
@@ -188,7 +190,7 @@ struct CRIService: Sendable {
             else {
                 throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found")
             }
-            let stats = try await BlockingWork.run { engine.stats(of: record) }
+            let stats = try await BlockingWork.run { engine.collector.stats(of: record) }
             return CRI.PodSandboxStatsResponse { $0.stats = stats }
         }
         router.register(Methods.listPodSandboxStats) { request, _ in
@@ -196,7 +198,7 @@ struct CRIService: Sendable {
             let records = engine.records.sandboxes.all(with: filter.labelSelector).filter { record in
                 record.isReady && record.id.hasPrefix(filter.id)
             }
-            let stats = try await BlockingWork.run { records.map(engine.stats) }
+            let stats = try await BlockingWork.run { records.map(engine.collector.stats) }
             return CRI.ListPodSandboxStatsResponse { $0.stats = stats }
         }
     }
@@ -208,7 +210,7 @@ struct CRIService: Sendable {
         }
         router.register(Methods.listPodSandboxMetrics) { _, _ in
             let records = engine.records.sandboxes.all.filter(\.isReady)
-            let metrics = try await BlockingWork.run { records.map(engine.metrics) }
+            let metrics = try await BlockingWork.run { records.map(engine.collector.metrics) }
             return CRI.ListPodSandboxMetricsResponse { $0.podMetrics = metrics }
         }
     }
@@ -216,12 +218,12 @@ struct CRIService: Sendable {
     private func registerStreaming(_ router: GRPCRouter) {
         let (engine, streaming) = (self.engine, self.streaming)
         router.register(Methods.exec) { request, _ in
-            _ = try engine.runningContainer(request.containerId)
+            _ = try engine.records.runningContainer(request.containerId)
             let url = try streaming.url(for: .exec(request))
             return CRI.ExecResponse { $0.url = url }
         }
         router.register(Methods.attach) { request, _ in
-            _ = try engine.runningContainer(request.containerId)
+            _ = try engine.records.runningContainer(request.containerId)
             let url = try streaming.url(for: .attach(request))
             return CRI.AttachResponse { $0.url = url }
         }

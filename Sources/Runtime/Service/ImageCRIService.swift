@@ -18,7 +18,7 @@ struct ImageCRIService: Sendable {
         router.register(Methods.imageStatus) { request, _ in
             // An unknown image is an empty answer, not an error.
             guard let image = try engine.images.find(request.image.image) else { return CRI.ImageStatusResponse() }
-            let info = request.verbose ? try engine.info(of: image) : [:]
+            let info = request.verbose ? try engine.verbose.info(of: image) : [:]
             return CRI.ImageStatusResponse {
                 $0.image = Self.message(image)
                 $0.info = info
@@ -28,22 +28,22 @@ struct ImageCRIService: Sendable {
             let credentials = request.underlying.has(2) ? RegistryCredentials(request.auth) : nil
             let image = try await engine.images.pull(
                 request.image.image,
-                from: RegistryHosts(directory: engine.configuration.registryConfigPath),
+                from: RegistryHosts(directory: engine.context.configuration.registryConfigPath),
                 credentials: credentials,
-                logger: engine.logger
+                logger: engine.context.logger
             )
             return CRI.PullImageResponse { $0.imageRef = image.digests.first ?? image.id.description }
         }
         router.register(Methods.removeImage) { request, _ in
-            let (name, layers) = (request.image.image, engine.layersInUse)
+            let (name, layers) = (request.image.image, engine.records.layersInUse)
             try await BlockingWork.run { try engine.images.remove(name, layersInUse: layers) }
             return CRI.RemoveImageResponse()
         }
         router.register(Methods.imageFsInfo) { _, _ in
             let usage = try await BlockingWork.run { try engine.images.usage() }
             let images = CRI.FilesystemUsage {
-                $0.timestamp = engine.now
-                $0.fsId = CRI.FilesystemIdentifier { $0.mountpoint = engine.paths.images }
+                $0.timestamp = engine.context.now
+                $0.fsId = CRI.FilesystemIdentifier { $0.mountpoint = engine.context.paths.images }
                 $0.usedBytes = CRI.UInt64Value { $0.value = usage.bytes }
                 $0.inodesUsed = CRI.UInt64Value { $0.value = usage.inodes }
             }

@@ -12,7 +12,7 @@ struct PortForward: Sendable {
         else {
             throw RuntimeError(.notFound, "failed to find sandbox \"\(sandboxID)\" in store: not found")
         }
-        let path = engine.files(of: record).network
+        let path = engine.context.paths.files(of: record).network
         self.socket = try await BlockingWork.run {
             do throws(SyscallError) {
                 return try LoopbackSocket.connect(port: port, isIPv6: false, networkNamespace: path)

@@ -95,8 +95,8 @@ struct StreamingHandler: HTTPHandler {
         let engine = self.engine
         return RemoteCommand { streams in
             switch ticket {
-            case .exec(let request): await engine.exec(request, streams)
-            case .attach(let request): await engine.attach(request, streams)
+            case .exec(let request): await engine.sessions.exec(request, streams)
+            case .attach(let request): await engine.sessions.attach(request, streams)
             case .portForward: .detached
             }
         }

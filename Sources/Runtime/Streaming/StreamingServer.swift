@@ -14,7 +14,7 @@ final class StreamingServer: Sendable {
     private let port = Mutex<Int?>(nil)
 
     init(engine: RuntimeEngine, logger: Logger) throws {
-        let tickets = StreamTickets(clock: engine.clock)
+        let tickets = StreamTickets(clock: engine.context.clock)
         self.tickets = tickets
         self.server = try HTTPServer(
             addresses: [.tcp(host: "127.0.0.1", port: 0)],

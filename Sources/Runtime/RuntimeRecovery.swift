@@ -3,7 +3,18 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-extension RuntimeEngine {
+/// Recovery after a restart, a failed operation or a full disk: brings the records and the host together again.
+struct RuntimeRecovery: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    let images: ImageStore
+    let shims: ShimTable
+    let operations: SerialOperations
+    let tasks: ContainerTasks
+    let monitor: ExitMonitor
+    let namespaces: SandboxNamespaces
+    let sandboxes: SandboxManager
+
     /// How long a start waits for the shims of what ran before.
     private static let recoveryPatience = Duration.seconds(2)
     /// How often it is looked for what failures have left.
@@ -13,23 +24,17 @@ extension RuntimeEngine {
     /// again, what has ended meanwhile is recorded.
     func recover() async {
         do {
-            if self.host.hasAppArmor { try await BlockingWork.run { try AppArmorDefault.load() } }
+            if self.context.host.hasAppArmor { try await BlockingWork.run { try AppArmorDefault.load() } }
         } catch {
-            self.logger.warning("no AppArmor profile for containers", metadata: ["\(LogKey.error)": "\(error)"])
+            self.context.logger.warning("no AppArmor profile for containers", metadata: ["\(LogKey.error)": "\(error)"])
         }
         await self.removeRemains()
-        for record in self.records.sandboxes.all where record.isReady && !self.isPinned(record) {
+        for record in self.records.sandboxes.all where record.isReady && !self.namespaces.isPinned(record) {
             // The machine was started anew.
             self.records.sandboxes.note(record.id) { $0.isReady = false }
         }
         await self.takeUpAll()
         await self.removeOrphans()
-    }
-
-    private func isPinned(_ record: SandboxRecord) -> Bool {
-        let files = self.files(of: record)
-        guard let path = files.network ?? files.ipc else { return Files.exists(self.paths.sandbox(record.id)) }
-        return (try? self.system.usage(ofFileSystemAt: path))?.type == FileSystemUsage.namespaceHandle
     }
 
     // MARK: what ran before
@@ -42,7 +47,7 @@ extension RuntimeEngine {
         Task {
             await withDiscardingTaskGroup { group in
                 for record in self.records.sandboxes.all where record.isReady {
-                    group.addTask { await self.watchShim(record.id) }
+                    group.addTask { await self.monitor.watchShim(record.id) }
                 }
                 for record in self.records.containers.all where record.state != .exited {
                     group.addTask { await self.takeUp(record) }
@@ -62,23 +67,40 @@ extension RuntimeEngine {
     private func takeUp(_ record: ContainerRecord) async {
         // In its turn: it may have been started without our having written it down, and must not be once more.
         let state = try? await self.operations.run(record.id) {
-            let state = await self.stateOfTask(record.id)
+            let state = await self.tasks.status(of: record.id)
             if record.state == .created, state == .running {
                 self.records.containers.note(record.id) {
                     $0.state = .running
-                    $0.startedAt = self.now
+                    $0.startedAt = self.context.now
                 }
             }
             return state
         }
         guard let state, let shim = try? await self.shims.find(record.sandboxID) else {
-            self.logger.debug("container did not survive", metadata: ["container.id": "\(record.id)"])
-            return await self.lost(record.id)
+            self.context.logger.debug("container did not survive", metadata: ["container.id": "\(record.id)"])
+            return await self.monitor.lost(record.id)
         }
-        if state != .created { self.watch(record.id, shim) }
+        if state != .created { self.monitor.watch(record.id, through: shim) }
     }
 
     // MARK: what failures have left
+
+    /// Writes what has happened while the disk was full as soon as there is room again. Runs until cancelled.
+    func keepRecords() async throws {
+        var isFull = false
+        while true {
+            try await ContinuousClock().sleep(for: .seconds(5))
+            do {
+                try await BlockingWork.run { try self.records.catchUp() }
+                isFull = false
+            } catch {
+                if !isFull {
+                    self.context.logger.error("cannot write records", metadata: ["\(LogKey.error)": "\(error)"])
+                }
+                isFull = true
+            }
+        }
+    }
 
     /// Takes back what could not be when it failed, such as the network of a pod whose plugin was missing. Runs until
     /// cancelled.
@@ -88,43 +110,45 @@ extension RuntimeEngine {
 
     /// Removes sandboxes and containers that are half-made and nobody's, what those that have ended need no more, and
     /// what was left of images.
-    func removeRemains() async {
+    private func removeRemains() async {
         // Until it is written how a container ended, its shim must be there to tell the next start.
         let isWritten = (try? await BlockingWork.run { try self.records.catchUp() }) != nil
         for id in self.records.containers.all.map(\.id) {
             try? await self.operations.run(id) {
                 guard let record = self.records.containers[id] else { return }
                 let isOrphan = self.records.sandboxes[record.sandboxID] == nil
-                if isOrphan || record.state == .creating { return try await self.forget(container: id) }
-                if isWritten, record.state == .exited { await self.discard(id) }
+                if isOrphan || record.state == .creating { return try await self.tasks.forget(container: id) }
+                if isWritten, record.state == .exited { await self.tasks.discard(id) }
             }
         }
         for id in self.records.sandboxes.all.map(\.id) {
             try? await self.operations.run(id) {
                 guard self.records.sandboxes[id]?.isComplete == false else { return }
-                try await self.forget(sandbox: id)
+                try await self.sandboxes.forget(sandbox: id)
             }
         }
         do {
-            try await BlockingWork.run { _ = try self.images.sweep(layersInUse: self.layersInUse) }
+            try await BlockingWork.run { _ = try self.images.sweep(layersInUse: self.records.layersInUse) }
         } catch {
-            self.logger.warning("cannot clean up images", metadata: ["\(LogKey.error)": "\(error)"])
+            self.context.logger.warning("cannot clean up images", metadata: ["\(LogKey.error)": "\(error)"])
         }
     }
 
     /// Directories without a record are what a crash left between making the one and the other.
     private func removeOrphans() async {
-        for id in (try? Files.names(in: self.paths.bundles)) ?? [] where self.records.containers[id] == nil {
-            try? self.removeBundle(id)
+        for id in (try? Files.names(in: self.context.paths.bundles)) ?? [] where self.records.containers[id] == nil {
+            try? self.tasks.removeBundle(id)
         }
-        for id in (try? Files.names(in: self.paths.sandboxes)) ?? [] where self.records.sandboxes[id] == nil {
-            try? await self.unmake(id)
+        for id in (try? Files.names(in: self.context.paths.sandboxes)) ?? [] where self.records.sandboxes[id] == nil {
+            try? await self.sandboxes.unmake(id)
         }
-        for id in (try? Files.names(in: self.paths.containerRecords)) ?? [] where self.records.containers[id] == nil {
-            try? Files.removeTree(self.paths.containerFiles(id))
+        for id in (try? Files.names(in: self.context.paths.containerRecords)) ?? []
+        where self.records.containers[id] == nil {
+            try? Files.removeTree(self.context.paths.containerFiles(id))
         }
-        for id in (try? Files.names(in: self.paths.sandboxRecords)) ?? [] where self.records.sandboxes[id] == nil {
-            try? Files.removeTree("\(self.paths.sandboxRecords)/\(id)")
+        for id in (try? Files.names(in: self.context.paths.sandboxRecords)) ?? []
+        where self.records.sandboxes[id] == nil {
+            try? Files.removeTree("\(self.context.paths.sandboxRecords)/\(id)")
         }
     }
 }

@@ -1,13 +1,71 @@
 internal import Core
+internal import Linux
 internal import Logging
 internal import Wire
 
-extension RuntimeEngine {
+/// The CNI networks of sandboxes: attached, released, and attached anew when something of them is taken away.
+final class PodNetworks: Sendable {
+    private let context: RuntimeContext
+    private let records: RecordStore
+    private let operations: SerialOperations
+    private let monitor: ExitMonitor
+    private let configurations: NetworkConfigurations
+    private let plugins: NetworkPlugins
+
+    init(context: RuntimeContext, records: RecordStore, operations: SerialOperations, monitor: ExitMonitor) {
+        self.context = context
+        self.records = records
+        self.operations = operations
+        self.monitor = monitor
+        self.configurations = NetworkConfigurations(directory: context.configuration.cniConfDir)
+        self.plugins = NetworkPlugins(directories: context.configuration.cniBinDirs)
+    }
+
+    /// Throws the reason for which NetworkReady is false. Blocks.
+    func checkReady() throws { _ = try self.configurations.current() }
+
+    /// CNI ADD; nil for a pod on the host's network.
+    func attach(_ record: SandboxRecord) async throws -> NetworkResult? {
+        guard let path = self.context.paths.files(of: record).network else { return nil }
+        let pod = try Self.pod(record.id, record.config, path: path)
+        return try await BlockingWork.run(.plugins) { try self.plugins.add(try self.configurations.current(), pod) }
+    }
+
+    /// CNI DEL, and the end of the network namespace. Blocks.
+    func release(_ record: SandboxRecord) throws {
+        let path = self.context.paths.networkNamespace(record.id)
+        // Without a result an ADD may still have gone half-way before a crash: then the current list is undone.
+        let mayBeHalfWay = !record.isComplete && record.namespaces.network != .node
+        if let list = record.network?.list ?? (mayBeHalfWay ? try? self.configurations.current() : nil) {
+            // After a crash the namespace may be gone already, and its links with it: then only addresses are given
+            // back.
+            let isPinned =
+                (try? self.context.system.usage(ofFileSystemAt: path))?.type == FileSystemUsage.namespaceHandle
+            let pod = try Self.pod(record.id, record.config, path: isPinned ? path : "")
+            try self.plugins.delete(list, pod, result: record.network?.result)
+        }
+        try self.context.system.unmount(path)
+        try Files.remove(path)
+    }
+
+    private static func pod(_ id: String, _ config: CRI.PodSandboxConfig, path: String) throws -> NetworkPod {
+        NetworkPod(
+            sandboxID: id,
+            name: config.metadata.name,
+            namespace: config.metadata.namespace,
+            uid: config.metadata.uid,
+            path: path,
+            capabilities: try NetworkCapabilities.make(config)
+        )
+    }
+
+    // MARK: repair
+
     /// How often it is looked at what pods hang on in the host's network.
     private static let networkCheckInterval = Duration.seconds(5)
 
     /// Attaches pods anew whose links, gateway or host ports somebody took away, until the task is cancelled.
-    func keepNetworks() async {
+    func keepAttached() async {
         var failed: Set<String> = []
         while (try? await ContinuousClock().sleep(for: Self.networkCheckInterval)) != nil {
             let cutOff = self.cutOffSandboxes()
@@ -40,14 +98,14 @@ extension RuntimeEngine {
     private func reattach(_ id: String, _ missing: Set<String>, isFirstTry: Bool) async -> Bool {
         do {
             guard try await self.operations.run(id, { try await self.reattach(id) }) else { return true }
-            self.logger.warning(
+            self.context.logger.warning(
                 "pod was attached to its network anew",
                 metadata: ["sandbox.id": "\(id)", "missing": "\(missing.sorted().joined(separator: ", "))"]
             )
             return true
         } catch {
             if isFirstTry, !Task.isCancelled {
-                self.logger.error(
+                self.context.logger.error(
                     "pod is cut off from its network",
                     metadata: ["sandbox.id": "\(id)", "\(LogKey.error)": "\(error)"]
                 )
@@ -59,7 +117,7 @@ extension RuntimeEngine {
     /// - Returns: whether that had to be done: a pod that was being stopped misses its links, too.
     private func reattach(_ id: String) async throws -> Bool {
         guard let record = self.records.sandboxes[id], record.isReady, let old = record.network else { return false }
-        var pod = try Self.pod(id, record.config, path: self.paths.networkNamespace(id))
+        var pod = try Self.pod(id, record.config, path: self.context.paths.networkNamespace(id))
         pod.address = old.addresses.first
         let wanted = pod
         let network = try await BlockingWork.run(.plugins) {
@@ -75,7 +133,7 @@ extension RuntimeEngine {
         }
         self.records.sandboxes.note(id) { $0.network = network }
         // Everybody knows the pod by its address: with another one it needs a new sandbox.
-        if network.addresses != old.addresses { self.becameUseless(id) }
+        if network.addresses != old.addresses { self.monitor.becameUseless(id) }
         return true
     }
 }

@@ -2,14 +2,19 @@ internal import Core
 internal import Linux
 internal import Wire
 
-extension RuntimeEngine {
-    /// What a container uses now, from its control group and its layer. Blocking.
+/// The stats and metrics of containers and pods, read from cgroups, writable layers and network interfaces.
+struct StatsCollector: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    private let layers = WritableLayers()
+
+    /// The stats of a container, from its control group and its layer. Blocking.
     func stats(of record: ContainerRecord) -> CRI.ContainerStats {
-        let time = self.now
-        let usage = CgroupUsage(group: record.cgroup, layout: self.host.cgroups)
+        let time = self.context.now
+        let usage = CgroupUsage(group: record.cgroup, layout: self.context.host.cgroups)
         let config = record.config
-        let files = self.paths.containerFiles(record.id)
-        let layer = self.layers.usage(of: files + "/upper", now: self.clock.steady())
+        let files = self.context.paths.containerFiles(record.id)
+        let layer = self.layers.usage(of: files + "/upper", now: self.context.clock.steady())
         return CRI.ContainerStats {
             $0.attributes = CRI.ContainerAttributes {
                 $0.id = record.id
@@ -28,15 +33,15 @@ extension RuntimeEngine {
         }
     }
 
-    /// What a pod uses now. Blocking.
+    /// The stats of a pod. Blocking.
     func stats(of record: SandboxRecord) -> CRI.PodSandboxStats {
         self.stats(of: record, interfaces: self.interfaces(of: record))
     }
 
     /// The same with what its interfaces have carried, where that is known already.
-    func stats(of record: SandboxRecord, interfaces: [NetworkCounters]) -> CRI.PodSandboxStats {
-        let time = self.now
-        let usage = CgroupUsage(group: record.cgroupParent, layout: self.host.cgroups)
+    private func stats(of record: SandboxRecord, interfaces: [NetworkCounters]) -> CRI.PodSandboxStats {
+        let time = self.context.now
+        let usage = CgroupUsage(group: record.cgroupParent, layout: self.context.host.cgroups)
         let config = record.config
         return CRI.PodSandboxStats {
             $0.attributes = CRI.PodSandboxAttributes {
@@ -59,12 +64,40 @@ extension RuntimeEngine {
         }
     }
 
-    /// What the pod's interfaces have carried; of pods on the host's network nothing is known. Blocking.
-    func interfaces(of record: SandboxRecord) -> [NetworkCounters] {
+    /// The counters of the pod's interfaces; of pods on the host's network nothing is known. Blocking.
+    private func interfaces(of record: SandboxRecord) -> [NetworkCounters] {
         guard record.isReady, record.network != nil else { return [] }
         // A pod that ends right now has none any more.
-        let path = self.paths.networkNamespace(record.id)
+        let path = self.context.paths.networkNamespace(record.id)
         return ((try? NetworkCounters.read(networkNamespace: path)) ?? []).filter { $0.name != "lo" }
+    }
+
+    /// The metrics of a pod and of its containers. Blocking.
+    func metrics(of record: SandboxRecord) -> CRI.PodSandboxMetrics {
+        let interfaces = self.interfaces(of: record)
+        let stats = self.stats(of: record, interfaces: interfaces).linux
+        let metadata = record.config.metadata
+        let usage = MetricFamily.Usage(
+            cpu: stats.cpu,
+            memory: stats.memory,
+            network: interfaces,
+            processes: stats.process.processCount.value
+        )
+        let owner = ["", record.id, "", "", metadata.namespace, metadata.name]
+        return CRI.PodSandboxMetrics {
+            $0.podSandboxId = record.id
+            $0.metrics = MetricFamily.all.flatMap { $0.metrics(of: usage, owner: owner) }
+            $0.containerMetrics = stats.containers.map { stats in
+                let id = stats.attributes.id
+                let image = self.records.containers[id]?.imageReference ?? ""
+                let owner = [stats.attributes.metadata.name, id, image, id, metadata.namespace, metadata.name]
+                let usage = MetricFamily.Usage(cpu: stats.cpu, memory: stats.memory, layer: stats.writableLayer)
+                return CRI.ContainerMetrics {
+                    $0.containerId = id
+                    $0.metrics = MetricFamily.all.flatMap { $0.metrics(of: usage, owner: owner) }
+                }
+            }
+        }
     }
 
     private static func network(_ interfaces: [NetworkCounters], _ time: Int64) -> CRI.NetworkUsage {

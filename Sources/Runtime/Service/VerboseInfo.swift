@@ -1,15 +1,23 @@
-internal import Linux
 internal import Wire
 
-/// What verbose status calls answer beside the status: one JSON document under `info`, with containerd's names, which
-/// `crictl inspect` prints and tools look into.
-extension RuntimeEngine {
+/// The `info` of verbose status calls: one JSON document with containerd's names, which `crictl inspect` prints and
+/// tools look into.
+struct VerboseInfo: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    let images: ImageStore
+    let shims: ShimTable
+    let namespaces: SandboxNamespaces
+
     private static let runtimeType = "io.containerd.martlet.v1"
 
     func info(of record: ContainerRecord) async throws -> [String: String] {
         // One that has ended has neither a process nor a bundle.
-        let pid = try? await self.state(of: record).pid
-        let specification = try? JSONFile.read(JSONValue.self, at: self.paths.bundle(record.id) + "/config.json")
+        let pid = try? await self.shims.state(of: record).pid
+        let specification = try? JSONFile.read(
+            JSONValue.self,
+            at: self.context.paths.bundle(record.id) + "/config.json"
+        )
         return try Self.info([
             "sandboxID": .string(record.sandboxID),
             "pid": .integer(record.state == .exited ? 0 : Int64(pid ?? 0)),
@@ -21,11 +29,13 @@ extension RuntimeEngine {
     }
 
     func info(of record: SandboxRecord) async throws -> [String: String] {
-        let files = self.files(of: record)
+        let files = self.context.paths.files(of: record)
         // Tools enter the pod by it: without a process of its own, any of the pod's serves.
-        var pid = self.holder(of: record.id)?.pid ?? 0
+        var pid = self.namespaces.holder(of: record.id)?.pid ?? 0
         let running = self.records.containers(ofSandbox: record.id).first { $0.state == .running }
-        if pid == 0, let running { pid = (try? await self.state(of: running)).map { Int32(bitPattern: $0.pid) } ?? 0 }
+        if pid == 0, let running {
+            pid = (try? await self.shims.state(of: running)).map { Int32(bitPattern: $0.pid) } ?? 0
+        }
         let shared = [
             ("network", files.network), ("ipc", files.ipc), ("uts", files.uts), ("pid", files.processes),
             ("user", files.users),

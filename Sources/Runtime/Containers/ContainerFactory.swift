@@ -1,0 +1,219 @@
+internal import Linux
+internal import Wire
+
+/// CreateContainer: from the request and the image to a record, a bundle and a task that waits for its start.
+struct ContainerFactory: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    let images: ImageStore
+    let shims: ShimTable
+    let operations: SerialOperations
+    let events: EventHub
+    let tasks: ContainerTasks
+    let monitor: ExitMonitor
+    let namespaces: SandboxNamespaces
+
+    /// Makes a container; it runs nothing yet. Repeating the call with the same metadata answers the container that is
+    /// there.
+    func createContainer(_ request: CRI.CreateContainerRequest) async throws -> String {
+        let config = request.config
+        guard let sandboxID = self.records.sandboxes.id(request.podSandboxId),
+            let sandbox = self.records.sandboxes[sandboxID]
+        else { throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found") }
+        guard sandbox.isReady else { throw RuntimeError(.failedPrecondition, "sandbox \(sandboxID) is not ready") }
+        guard !config.metadata.name.isEmpty else { throw RuntimeError(.invalidArgument, "container has no name") }
+        let name = config.metadata
+        // Equal requests one after the other: the second finds what became of the first.
+        return try await self.operations.run("container \(sandboxID)/\(name.name)/\(name.attempt)") {
+            if let present = try await self.presentContainer(name, in: sandboxID) { return present }
+            return try await self.makeContainer(config, in: sandbox)
+        }
+    }
+
+    /// The container of an earlier request for the same name.
+    private func presentContainer(_ name: CRI.ContainerMetadata, in sandboxID: String) async throws -> String? {
+        let found = self.records.containers.first { $0.sandboxID == sandboxID && $0.config.metadata == name }
+        guard let found else { return nil }
+        return try await self.operations.run(found.id) {
+            switch self.records.containers[found.id]?.state {
+            // It was removed meanwhile.
+            case nil: return nil
+            case .created: return found.id
+            case .creating:
+                // What failed half-way could not be taken back then.
+                try await self.tasks.forget(container: found.id)
+                return nil
+            case .running, .exited: throw RuntimeError(.alreadyExists, "container \(name.name) exists already")
+            }
+        }
+    }
+
+    private func makeContainer(_ config: CRI.ContainerConfig, in sandbox: SandboxRecord) async throws -> String {
+        guard let image = try self.images.find(config.image.image) else {
+            throw RuntimeError(.notFound, "image \(config.image.image) not found")
+        }
+        let imageConfiguration = try self.images.configuration(image)
+        let layers = self.images.layerDirectories(image)
+        let id = RandomID.make()
+        let user = try UserResolver(layers: layers).resolve(
+            config.linux.securityContext,
+            imageUser: imageConfiguration.config?.user ?? ""
+        )
+        var record = ContainerRecord(
+            id: id,
+            sandboxID: sandbox.id,
+            configuration: config,
+            image: image,
+            createdAt: self.context.now,
+            stopSignal: imageConfiguration.config?.stopSignal.flatMap { Signal.number($0) } ?? Signal.terminate,
+            logPath: Self.logPath(config, sandbox.config),
+            cgroup: "\(sandbox.cgroupParent)/\(id)",
+            user: user
+        )
+        record.layers += try config.mounts.compactMap(self.images.find(volume:)).flatMap(\.layers)
+        return try await self.operations.run(id) { [record] in
+            try self.records.containers.insert(record)
+            do {
+                try await self.make(record, in: sandbox, image: imageConfiguration, layers: layers)
+            } catch {
+                // What cannot be removed now is by the next request for the name, or by `removeRemains`.
+                try? await self.tasks.forget(container: id)
+                throw error
+            }
+            self.events.publish(.containerCreatedEvent, of: id, sandbox: sandbox.id)
+            return id
+        }
+    }
+
+    private static func logPath(_ config: CRI.ContainerConfig, _ sandbox: CRI.PodSandboxConfig) -> String {
+        guard !config.logPath.isEmpty, !sandbox.logDirectory.isEmpty else { return "" }
+        return "\(sandbox.logDirectory)/\(config.logPath)"
+    }
+
+    private func make(
+        _ record: ContainerRecord,
+        in sandbox: SandboxRecord,
+        image: ImageConfiguration,
+        layers: [String]
+    ) async throws {
+        let id = record.id
+        let bundle = self.context.paths.bundle(id)
+        var config = record.config
+        let root: ContainerdTypes.Mount
+        (config.mounts, root) = try await BlockingWork.run {
+            try self.mounts(of: record, in: sandbox, image: image, layers: layers)
+        }
+        let specification = try SpecificationBuilder(
+            host: self.context.host,
+            containerID: id,
+            config: config,
+            sandbox: sandbox,
+            sandboxFiles: self.context.paths.files(of: sandbox),
+            image: image,
+            user: record.user,
+            cgroup: record.cgroup,
+            processNamespace: try await self.processNamespace(record, sandbox)
+        ).build()
+        let streams = try await BlockingWork.run {
+            try JSONFile.write(specification, to: bundle + "/config.json", durable: false)
+            return try ContainerIO(context: self.context).makeStreams(record)
+        }
+        let refusal = try await self.tasks.create(id, in: sandbox, root: root, streams: streams)
+        try self.records.containers.update(id) {
+            $0.state = .created
+            $0.message = refusal
+        }
+    }
+
+    /// Makes what the container mounts from the host, and says what its root is.
+    private func mounts(
+        of record: ContainerRecord,
+        in sandbox: SandboxRecord,
+        image: ImageConfiguration,
+        layers: [String]
+    ) throws -> (volumes: [CRI.Mount], root: ContainerdTypes.Mount) {
+        let root = try self.context.paths.makeBundle(record.id, users: sandbox.identities)
+        var volumes = try self.makeFiles(record, image: image, layers: layers, root: root)
+        let users = self.context.paths.files(of: sandbox).users
+        var host = HostMounts(self.context.system, bundle: self.context.paths.bundle(record.id), users: users)
+        for index in volumes.indices { volumes[index].hostPath = try host.seen(volumes[index].hostPath) }
+        for var mount in record.config.mounts {
+            if let image = try self.images.find(volume: mount) {
+                mount.hostPath = try host.image(self.images.layerDirectories(image))
+                mount.readonly = true
+            } else if !mount.uidMappings.isEmpty || !mount.gidMappings.isEmpty {
+                guard IdentityMap(mount.uidMappings, mount.gidMappings) == sandbox.identities else {
+                    throw RuntimeError(.invalidArgument, "mount \(mount.containerPath) has other ids than its pod")
+                }
+                try MountBuilder.makeSource(mount)
+                mount.hostPath = try host.seen(mount.hostPath)
+            }
+            volumes.append(mount)
+        }
+        let files = self.context.paths.containerFiles(record.id)
+        if let root = sandbox.identities?.root {
+            try Files.setOwner(files + "/upper", user: root.user, group: root.group)
+        }
+        return (volumes, Self.rootMount(try layers.map { try host.seen($0) }, files: files))
+    }
+
+    /// Makes the container's directories, and answers the mounts of its image's volumes.
+    private func makeFiles(
+        _ record: ContainerRecord,
+        image: ImageConfiguration,
+        layers: [String],
+        root: String
+    ) throws -> [CRI.Mount] {
+        let files = self.context.paths.containerFiles(record.id)
+        for name in ["upper", "work"] {
+            try Files.makeDirectories("\(files)/\(name)")
+            try Files.setMode("\(files)/\(name)", 0o755)
+        }
+        if !record.logPath.isEmpty { try Files.makeDirectories(Files.parent(record.logPath)) }
+        let volumes = ImageVolumes(
+            system: self.context.system,
+            directory: files + "/volumes",
+            view: root,
+            layers: layers
+        )
+        return try volumes.make(image, besides: record.config.mounts)
+    }
+
+    /// A plain mount of the only layer is no overlay; the writable directory alone serves an image without layers.
+    private static func rootMount(_ layers: [String], files: String) -> ContainerdTypes.Mount {
+        ContainerdTypes.Mount {
+            guard !layers.isEmpty else {
+                $0.type = "bind"
+                $0.source = files + "/upper"
+                $0.options = ["rbind", "rw"]
+                return
+            }
+            $0.type = "overlay"
+            $0.source = "overlay"
+            let lower = layers.reversed().joined(separator: ":")
+            $0.options = ["lowerdir=\(lower)", "upperdir=\(files)/upper", "workdir=\(files)/work"]
+        }
+    }
+
+    /// The pid namespace to join; nil makes the container's own.
+    private func processNamespace(_ record: ContainerRecord, _ sandbox: SandboxRecord) async throws -> String? {
+        let options = record.config.linux.securityContext.namespaceOptions
+        switch options.pid {
+        case .target:
+            guard let id = self.records.containers.id(options.targetId),
+                let target = self.records.containers[id], target.sandboxID == sandbox.id, target.state == .running
+            else { throw RuntimeError(.invalidArgument, "target container \(options.targetId) does not run") }
+            let state = try await self.shims.state(of: target)
+            return "/proc/\(state.pid)/ns/pid"
+        case .pod:
+            guard let path = self.context.paths.files(of: sandbox).processes else { return nil }
+            guard self.namespaces.holder(of: sandbox.id) != nil else {
+                self.monitor.becameUseless(sandbox.id)
+                throw RuntimeError(.failedPrecondition, "the first process of sandbox \(sandbox.id) has ended")
+            }
+            return path
+        default:
+            return nil
+        }
+    }
+}

@@ -1,0 +1,153 @@
+internal import Core
+internal import Linux
+internal import RPC
+internal import Wire
+
+/// The life cycle of created containers: start, stop, removal and the update of resources.
+struct ContainerManager: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    let shims: ShimTable
+    let operations: SerialOperations
+    let events: EventHub
+    let tasks: ContainerTasks
+    let monitor: ExitMonitor
+
+    /// Starts a created container.
+    func startContainer(_ id: String) async throws {
+        guard let id = self.records.containers.id(id) else {
+            throw RuntimeError(.notFound, "container \(id) not found")
+        }
+        try await self.operations.run(id) {
+            guard let record = self.records.containers[id] else {
+                throw RuntimeError(.notFound, "container \(id) not found")
+            }
+            // A repeated call finds its own success.
+            if record.state == .running { return }
+            guard record.state == .created else {
+                throw RuntimeError(.failedPrecondition, "container \(id) is in state \(record.state.rawValue)")
+            }
+            guard self.records.sandboxes[record.sandboxID]?.isReady == true else {
+                throw RuntimeError(.failedPrecondition, "sandbox \(record.sandboxID) is not ready")
+            }
+            guard record.message.isEmpty else { throw await self.monitor.startFailed(record, message: record.message) }
+            let shim = try await self.shims.find(record.sandboxID)
+            // Who ends at once has not ended before.
+            let startedAt = self.context.now
+            do {
+                _ = try await shim.call(ShimTask.TaskService.start, ShimTask.StartRequest { $0.id = id })
+            } catch let error as GRPCStatus {
+                let text = "failed to start containerd task \"\(id)\": \(error.message)"
+                throw await self.monitor.startFailed(
+                    record,
+                    message: error.code == .unknown ? text + ": unknown" : text
+                )
+            }
+            self.records.containers.note(id) {
+                $0.state = .running
+                $0.startedAt = startedAt
+            }
+            self.events.publish(.containerStartedEvent, of: id, sandbox: record.sandboxID)
+            self.monitor.watch(id, through: shim)
+        }
+    }
+
+    // MARK: stop and remove
+
+    /// Asks a container to end, and makes it after the grace period. An unknown or ended one is no error.
+    func stopContainer(_ id: String, graceSeconds: Int64) async throws {
+        guard let id = self.records.containers.id(id), let record = self.records.containers[id] else { return }
+        guard record.state == .running || record.state == .created else { return }
+        let shim = try await self.shims.find(record.sandboxID)
+        if record.state == .created {
+            // It is waiting for its start: nothing of the image runs that could act on a signal.
+            try await self.send(Signal.kill, to: id, through: shim)
+            self.monitor.watch(id, through: shim)
+        } else if graceSeconds > 0 {
+            try await self.send(record.stopSignal, to: id, through: shim)
+            if await self.monitor.waitForExit(of: id, timeout: .wished(seconds: graceSeconds)) { return }
+        }
+        try await self.send(Signal.kill, to: id, through: shim)
+        if await self.monitor.waitForExit(of: id, timeout: .seconds(30)) { return }
+        throw RuntimeError(.deadlineExceeded, "container \(id) does not end after SIGKILL")
+    }
+
+    private func send(_ signal: Int32, to id: String, through shim: TTRPCClient) async throws {
+        let request = ShimTask.KillRequest {
+            $0.id = id
+            $0.signal = UInt32(signal)
+        }
+        do {
+            _ = try await shim.call(ShimTask.TaskService.kill, request, timeout: .seconds(10))
+        } catch let error as GRPCStatus where error.code == .notFound {
+            // It has ended by itself.
+            return
+        } catch let error as GRPCStatus where error.code == .unavailable {
+            guard await self.tasks.status(of: id) == nil else { throw error }
+            // The shim is gone, and with it the only one who could tell the end: it is now.
+            await self.monitor.lost(id)
+        }
+    }
+
+    /// Removes a container with its writable layer, by force if it runs. An unknown id is no error.
+    func removeContainer(_ id: String) async throws {
+        guard let id = self.records.containers.id(id) else { return }
+        try await self.stopContainer(id, graceSeconds: 0)
+        try await self.operations.run(id) {
+            guard let record = self.records.containers[id] else { return }
+            try await self.tasks.forget(container: id)
+            self.events.publish(.containerDeletedEvent, of: id, sandbox: record.sandboxID)
+        }
+    }
+
+    // MARK: update
+
+    /// Changes the limits of a container: of the running one through the OCI runtime, of one that is yet to start too.
+    func updateResources(_ id: String, _ resources: CRI.LinuxContainerResources) async throws {
+        guard let id = self.records.containers.id(id) else {
+            throw RuntimeError(.notFound, "container \(id) not found")
+        }
+        try await self.operations.run(id) {
+            guard let record = self.records.containers[id] else {
+                throw RuntimeError(.notFound, "container \(id) not found")
+            }
+            guard record.state == .running || record.state == .created else {
+                throw RuntimeError(.failedPrecondition, "container \(id) is in state \(record.state.rawValue)")
+            }
+            let json = try JSONFile.encode(OCISpecification.Resources(resources))
+            _ = try await self.shims.find(record.sandboxID).call(
+                ShimTask.TaskService.update,
+                ShimTask.UpdateTaskRequest {
+                    $0.id = id
+                    $0.resources = Google.AnyValue {
+                        $0.typeUrl = "types.containerd.io/opencontainers/runtime-spec/1/LinuxResources"
+                        $0.value = json
+                    }
+                },
+                timeout: .seconds(30)
+            )
+            self.records.containers.note(id) { record in
+                var config = record.config
+                config.linux.resources = Self.merged(config.linux.resources, with: resources)
+                record.config = config
+            }
+        }
+    }
+
+    /// The resources with every field replaced that the change sets.
+    private static func merged(
+        _ present: CRI.LinuxContainerResources,
+        with change: CRI.LinuxContainerResources
+    ) -> CRI.LinuxContainerResources {
+        var result = present
+        for field in change.underlying.setFields { result.underlying[Int(field.number)] = field.value }
+        return result
+    }
+
+    /// Makes the log file anew after the kubelet has renamed it. The shim sees by itself that the name is another file.
+    func reopenLog(_ id: String) throws {
+        let record = try self.records.runningContainer(id)
+        guard !record.logPath.isEmpty else { return }
+        _ = try Descriptor(path: record.logPath, [.writeOnly, .create, .append], mode: 0o640)
+    }
+}

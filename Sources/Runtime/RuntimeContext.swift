@@ -1,0 +1,37 @@
+internal import Core
+internal import Linux
+internal import Logging
+
+/// The runtime's configuration and its host, which every part may read and none changes.
+final class RuntimeContext: Sendable {
+    let configuration: RuntimeConfiguration
+    let paths: RuntimePaths
+    let system: any SystemCalls
+    let host: SpecificationBuilder.Host
+    let clock: any WallClock
+    let logger: Logger
+
+    init(
+        _ configuration: RuntimeConfiguration,
+        system: any SystemCalls = LinuxSystemCalls(),
+        clock: any WallClock = SystemWallClock(),
+        logger: Logger
+    ) throws {
+        let cgroups = CgroupLayout(try system.mountTable())
+        self.configuration = configuration
+        self.paths = RuntimePaths(configuration)
+        self.system = system
+        self.clock = clock
+        self.logger = logger
+        self.host = SpecificationBuilder.Host(
+            cgroups: cgroups,
+            capabilities: CapabilityNames.held(),
+            hasHugePageLimits: cgroups.has(controller: "hugetlb"),
+            hasAppArmor: AppArmorDefault.isSupported,
+            oomScoreMin: OOMScore.lowest()
+        )
+    }
+
+    /// Nanoseconds since the Unix epoch.
+    var now: Int64 { self.clock.now().nanosecondsSinceEpoch }
+}

@@ -1,0 +1,224 @@
+internal import Core
+internal import Linux
+internal import NIOCore
+internal import RPC
+internal import Transport
+internal import Wire
+
+/// Exec and attach: a client's streams connected to a process in a running container.
+struct ContainerSessions: Sendable {
+    let context: RuntimeContext
+    let records: RecordStore
+    let shims: ShimTable
+
+    // MARK: exec
+
+    /// Runs a command in a running container and answers what it wrote. After the timeout (0: none) it is killed.
+    func execSync(_ request: CRI.ExecSyncRequest) async throws -> CRI.ExecSyncResponse {
+        guard !request.cmd.isEmpty else { throw RuntimeError(.invalidArgument, "command is empty") }
+        let (output, error) = (CollectedOutput(), CollectedOutput())
+        let command = CRI.ExecRequest {
+            $0.containerId = request.containerId
+            $0.cmd = request.cmd
+        }
+        let status = try await self.run(
+            command,
+            RemoteStreams(output: { output.append($0) }, error: { error.append($0) }),
+            timeout: request.timeout > 0 ? .wished(seconds: request.timeout) : nil
+        )
+        return CRI.ExecSyncResponse {
+            $0.stdout = output.bytes
+            $0.stderr = error.bytes
+            $0.exitCode = status
+        }
+    }
+
+    /// The container's own process description, with another command.
+    private func processDescription(_ command: [String], in id: String, terminal: Bool) throws -> [UInt8] {
+        let path = self.context.paths.bundle(id) + "/config.json"
+        guard var process = try JSONFile.read(OCISpecification.self, at: path)?.process else {
+            throw RuntimeError(.notFound, "container \(id) has no configuration")
+        }
+        process.args = command
+        process.terminal = terminal
+        if terminal {
+            process.env.removeAll { $0.hasPrefix("TERM=") }
+            process.env.append("TERM=xterm")
+        }
+        return try JSONFile.encode(process)
+    }
+
+    /// Runs a command on a client's streams to its end. All it wrote is handed over before this returns.
+    func exec(_ request: CRI.ExecRequest, _ streams: RemoteStreams) async -> CommandOutcome {
+        do {
+            let status = try await self.run(request, streams)
+            return .exited(status, command: request.cmd)
+        } catch let error as GRPCStatus {
+            return .failed("error executing command in container: failed to exec in container: \(error.message)")
+        } catch {
+            return .failed("error executing command in container: \(error)")
+        }
+    }
+
+    /// Runs a command to its end; after the timeout it is killed. All it wrote is handed over before this returns.
+    private func run(_ request: CRI.ExecRequest, _ streams: RemoteStreams, timeout: Duration? = nil) async throws
+        -> Int32
+    {
+        let record = try self.records.runningContainer(request.containerId)
+        let process = AddedProcess(
+            shim: try await self.shims.find(record.sandboxID),
+            containerID: record.id,
+            id: RandomID.make()
+        )
+        let description = try self.processDescription(request.cmd, in: record.id, terminal: request.tty)
+        let files = "\(self.context.paths.sandbox(record.sandboxID))/\(process.id)"
+        var paths = AddedProcess.Streams(terminal: request.tty)
+        if streams.input != nil { paths.input = files + ".in" }
+        if streams.output != nil { paths.output = files + ".out" }
+        if streams.error != nil { paths.error = files + ".err" }
+        let all = [paths.input, paths.output, paths.error].filter { !$0.isEmpty }
+        defer { for path in all { try? Files.remove(path) } }
+        for path in all { try Files.makeFIFO(path) }
+        var pumps: [OutputPump] = []
+        if let sink = streams.output { pumps.append(try OutputPump(path: paths.output, sink: sink)) }
+        if let sink = streams.error { pumps.append(try OutputPump(path: paths.error, sink: sink)) }
+        do {
+            try await process.create(description, paths)
+            try await Self.start(process)
+            let inputs = Task { await Self.feed(process, through: paths.input, from: streams) }
+            defer { inputs.cancel() }
+            let status = try await Self.wait(process, draining: pumps, timeout: timeout)
+            await process.delete()
+            return status
+        } catch {
+            // Unstructured on purpose: whoever gives up must not leave a command behind.
+            await Task {
+                _ = await process.end()
+                await process.delete()
+            }.value
+            throw error
+        }
+    }
+
+    private static func start(_ process: AddedProcess) async throws {
+        do {
+            try await process.start()
+        } catch let error as GRPCStatus {
+            throw GRPCStatus(error.code, "failed to start exec \"\(process.id)\": \(error.message): unknown")
+        }
+    }
+
+    /// Waits until the process has ended and all it wrote was handed over.
+    private static func wait(
+        _ process: AddedProcess,
+        draining pumps: [OutputPump],
+        timeout: Duration?
+    ) async throws -> Int32 {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for pump in pumps { group.addTask { await pump.run() } }
+            let status = try await Self.status(of: process, within: timeout)
+            await withTaskGroup(of: Void.self) { endings in
+                for pump in pumps { endings.addTask { await pump.windDown() } }
+                while (try? await group.next()) != nil {}
+                endings.cancelAll()
+            }
+            return status
+        }
+    }
+
+    private static func status(of process: AddedProcess, within timeout: Duration?) async throws -> Int32 {
+        do {
+            return try await process.wait(timeout: timeout)
+        } catch let error as GRPCStatus where error.code == .deadlineExceeded {
+            // Where the shim was starved or suspended, it may have ended in time.
+            if let status = await process.end() { return status }
+            let seconds = timeout?.components.seconds ?? 0
+            throw RuntimeError(.deadlineExceeded, "command timed out after \(seconds) s")
+        }
+    }
+
+    /// Passes on what the client types and how large its terminal is, until it says no more.
+    private static func feed(_ process: AddedProcess, through path: String, from streams: RemoteStreams) async {
+        await withTaskGroup(of: Void.self) { group in
+            if let resize = streams.resize {
+                group.addTask {
+                    await TerminalSize.forEach(in: resize) { size in
+                        await process.resize(columns: size.width, rows: size.height)
+                    }
+                }
+            }
+            if let input = streams.input {
+                group.addTask {
+                    await Self.copy(input, toPipe: path)
+                    if !Task.isCancelled { await process.closeInput() }
+                }
+            }
+        }
+    }
+
+    /// Writes a client's input to a named pipe until either has enough.
+    private static func copy(_ input: BytePipe, toPipe path: String) async {
+        if let channel = try? await PipeChannels.writing(path) {
+            try? await PipeChannels.copy(input, to: channel)
+            try? await channel.close().get()
+        }
+        // What still comes is for nobody, and must not hold up the connection.
+        input.cancel()
+    }
+
+    // MARK: attach
+
+    /// Connects a client to a running container's first process, until that ends.
+    func attach(_ request: CRI.AttachRequest, _ streams: RemoteStreams) async -> CommandOutcome {
+        do {
+            let record = try self.records.runningContainer(request.containerId)
+            let shim = try await self.shims.find(record.sandboxID)
+            let process = AddedProcess(shim: shim, containerID: record.id, id: "")
+            let socket = try UnixSocket.connect(to: self.context.paths.attachSocket(record.id))
+            try socket.setNonblocking(true)
+            let inputs = Task { await self.feed(process, of: record, from: streams) }
+            defer { inputs.cancel() }
+            try await Self.deliver(socket, streams)
+            return .detached
+        } catch {
+            return .failed("error attaching to container: \(error)")
+        }
+    }
+
+    /// Hands over what the shim sends: frames of one byte that names the stream, four of length, and output.
+    private static func deliver(_ socket: Descriptor, _ streams: RemoteStreams) async throws {
+        var frames = AttachFrames()
+        try await PipeChannels.socket(socket).executeThenClose { inbound in
+            for try await bytes in inbound {
+                for (stream, output) in frames.receive(bytes) {
+                    do {
+                        try await (stream == 2 ? streams.error : streams.output)?(output)
+                    } catch {
+                        // The client is gone: so is this connection.
+                        return
+                    }
+                }
+            }
+        }
+    }
+
+    private func feed(_ process: AddedProcess, of record: ContainerRecord, from streams: RemoteStreams) async {
+        let config = record.config
+        await withTaskGroup(of: Void.self) { group in
+            if let resize = streams.resize {
+                group.addTask {
+                    await TerminalSize.forEach(in: resize) { size in
+                        await process.resize(columns: size.width, rows: size.height)
+                    }
+                }
+            }
+            if let input = streams.input {
+                group.addTask {
+                    await Self.copy(input, toPipe: self.context.paths.inputPipe(record.id))
+                    // Once means: the first client's end of input is the container's.
+                    if config.stdinOnce, !config.tty, !Task.isCancelled { await process.closeInput() }
+                }
+            }
+        }
+    }
+}
