@@ -7,7 +7,8 @@ package struct MartletCommand: AsyncParsableCommand {
         abstract: "Kubernetes in one binary.",
         version: ProgramVersion.text,
         subcommands: [
-            UpCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self, StoreCommand.self,
+            UpCommand.self, StopCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self,
+            StoreCommand.self,
             SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ProxyCommand.self,
             DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
             VersionCommand.self,

@@ -32,6 +32,6 @@ struct ResetCommand: AsyncParsableCommand {
             guard self.force || isatty(STDIN_FILENO) == 0 || console.confirm("Are you sure you want to proceed?")
             else { throw BootstrapError(.badOption, "nothing was removed") }
         }
-        try await ClusterReset(options: options, plan: plan, console: console, logger: self.logging.logger()).run()
+        try await ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger()).reset()
     }
 }

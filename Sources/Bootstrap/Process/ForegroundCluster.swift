@@ -34,7 +34,7 @@ struct ForegroundCluster {
                 try await group.next()
             }
         }
-        self.console.line("Stopped. Containers go on running; `martlet reset` removes them.")
+        self.console.line("Stopped. Containers go on running; `martlet stop --all` stops them.")
         withExtendedLifetime(lock) {}
     }
 }

@@ -33,7 +33,7 @@ struct RunningCluster {
                 .badOption,
                 "the cluster is running already (process \(self.process)), with other flags:"
                     + differences.map { "\n  \($0)" }.joined()
-                    + "\nTo apply yours, end the process with `kill \(self.process)`, and run this command again; "
+                    + "\nTo apply yours, run `martlet stop`, and then this command again; "
                     + "containers go on running meanwhile"
             )
         }

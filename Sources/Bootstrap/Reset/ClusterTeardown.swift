@@ -13,7 +13,7 @@ internal import Subprocess
 
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
-struct ClusterReset {
+struct ClusterTeardown {
     /// How long the process has to end by itself.
     private static let endTime = Duration.seconds(10)
 
@@ -22,12 +22,34 @@ struct ClusterReset {
     let console: Console
     let logger: Logger
 
-    func run() async throws {
+    /// `martlet stop`: the data stay.
+    func stop(includingPods: Bool) async throws {
+        let layout = ClusterLayout(self.options)
+        try await self.console.step("process") { try await self.endProcess(layout) }
+        guard includingPods else {
+            return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
+        }
+        try await self.console.step("pods") {
+            try await RuntimeShutdown.run(layout.runtimeConfiguration, logger: self.logger)
+        }
+        try await self.restoreHost(layout)
+        self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
+    }
+
+    /// `martlet reset`: nothing stays.
+    func reset() async throws {
         let layout = ClusterLayout(self.options)
         try await self.console.step("process") { try await self.endProcess(layout) }
         try await self.console.step("containers") {
             try await RuntimeReset.run(layout.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
+        try await self.restoreHost(layout)
+        let left = try await self.console.step("files") { try self.removeFiles() }
+        for line in left { self.console.line(line) }
+        if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
+    }
+
+    private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
             try await NftClient().remove(table: self.options.tableName)
             try await HostPortRules.remove()
@@ -41,9 +63,6 @@ struct ClusterReset {
         try await self.console.step("kernel settings") {
             try await KernelSettingsRecord(path: layout.kernelSettings).restore()
         }
-        let left = try await self.console.step("files") { try self.removeFiles() }
-        for line in left { self.console.line(line) }
-        if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
     }
 
     private func endProcess(_ layout: ClusterLayout) async throws {

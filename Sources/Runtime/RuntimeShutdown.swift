@@ -1,0 +1,36 @@
+internal import Linux
+package import Logging
+internal import Wire
+
+/// Stops the pods of a runtime that no longer runs: `martlet stop --all`. Their records stay, so that the next kubelet
+/// finds them as after a reboot.
+package enum RuntimeShutdown {
+    /// The annotation in which kubelets note a pod's `terminationGracePeriodSeconds`.
+    private static let gracePeriodKey = "io.kubernetes.pod.terminationGracePeriod"
+
+    /// Gives each container its stop signal and its grace period. `kube-system` is last: the others may need it.
+    package static func run(_ configuration: RuntimeConfiguration, logger: Logger) async throws {
+        guard Files.exists(RuntimePaths(configuration).sandboxRecords) else { return }
+        let engine = try RuntimeEngine(configuration, logger: logger)
+        await engine.recovery.recover()
+        let pods = engine.records.sandboxes.all
+        for isSystem in [false, true] {
+            try await withThrowingDiscardingTaskGroup { group in
+                for pod in pods where (pod.config.metadata?.namespace == "kube-system") == isSystem {
+                    group.addTask { try await Self.stop(pod.id, in: engine) }
+                }
+            }
+        }
+        try engine.records.catchUp()
+    }
+
+    private static func stop(_ sandbox: String, in engine: RuntimeEngine) async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for container in engine.records.containers(ofSandbox: sandbox) {
+                let grace = container.config.annotations[Self.gracePeriodKey].flatMap { Int64($0) } ?? 30
+                group.addTask { try await engine.containers.stopContainer(container.id, graceSeconds: grace) }
+            }
+        }
+        try await engine.sandboxes.stopSandbox(sandbox)
+    }
+}
