@@ -185,7 +185,7 @@ let package = Package(
             ]
         ),
         // Layer 7: executables
-        program("martlet", ["Bootstrap", arguments]),
+        program("martlet", ["Bootstrap", "CommandLineTool", arguments]),
         program("mctl", ["CommandLineTool", arguments]),
         .executableTarget(
             name: "containerd-shim-martlet-v1",

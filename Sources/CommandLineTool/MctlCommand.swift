@@ -14,4 +14,10 @@ package struct MctlCommand: AsyncParsableCommand {
     )
 
     package init() {}
+
+    /// Runs a command line in kubectl's syntax; its first word is the program's name.
+    package static func run(commandLine: [String]) async {
+        let arguments = JoinedValues.parted(Array(commandLine.dropFirst()))
+        await Self.main(BooleanFlags.normalized(LeadingOptions.moved(arguments)))
+    }
 }

@@ -168,6 +168,15 @@ package final class Descriptor: Sendable {
         try checked(result, "pipe2")
         return (Descriptor(takingOwnership: ends.0), Descriptor(takingOwnership: ends.1))
     }
+
+    /// Reads exactly `count` bytes of a regular file from `offset` on (`pread`); fails with `EIO` where it ends before.
+    package func read(at offset: Int64, count: Int) throws(SyscallError) -> [UInt8] {
+        var bytes = [UInt8](repeating: 0, count: count)
+        let read = pread(self.number, &bytes, count, off_t(offset))
+        guard read != count else { return bytes }
+        let code = read < 0 ? errno : EIO
+        throw SyscallError(call: "pread", object: self.path ?? "", errno: code)
+    }
 }
 
 /// Repeats a call that a signal interrupted.

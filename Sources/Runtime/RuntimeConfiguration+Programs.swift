@@ -7,7 +7,7 @@ extension RuntimeConfiguration {
         if (try? self.findOCIRuntime(cgroups)) == nil {
             missing.append("neither runc nor crun is installed (Debian: runc)")
         }
-        if (try? self.findShim()) == nil {
+        if BundledShim() == nil, (try? self.findShim()) == nil {
             missing.append("the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin")
         }
         let plugins = NetworkTemplate.plugins.filter { name in

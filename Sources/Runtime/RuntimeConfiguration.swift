@@ -8,7 +8,7 @@ package struct RuntimeConfiguration: Sendable {
     package var root: String
     /// Where sockets, mounts and namespaces of running pods are; gone after a reboot.
     package var state: String
-    /// The program of Martlet's shim; nil: beside this program, or on the usual paths.
+    /// The program of Martlet's shim; nil: the bundled one, or one beside this program, or on the usual paths.
     package var shimPath: String?
     /// Another shim to run pods with, such as `/usr/bin/containerd-shim-runc-v2`; nil: Martlet's own.
     package var foreignShimPath: String?
@@ -68,6 +68,7 @@ extension RuntimeConfiguration {
     /// Finds the program of Martlet's shim.
     func findShim() throws -> String {
         if let given = self.shimPath { return given }
+        if let bundled = BundledShim() { return try bundled.install(in: "\(self.root)/shim") }
         let name = Self.shimName
         if let own = Files.linkTarget("/proc/self/exe") {
             let beside = Files.parent(own) + "/" + name

@@ -1,0 +1,30 @@
+import Testing
+
+/// `martlet stop`, with a `martlet` that lies alone and brings its shim.
+struct StopTests {
+    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func podsOutliveTheControlPlaneUnlessAllAreStopped() throws {
+        let output = try IsolatedMachine.run(
+            """
+            shim=${M%martlet}containerd-shim-martlet-v1; mkdir $D/bin
+            { cat $M $shim; printf '%-128s' "martlet-shim 0a $(stat -c %s $shim)"; } > $D/bin/martlet
+            M=$D/bin/martlet; chmod +x $M; ln -s martlet $D/bin/mctl
+            answers() { curl -sf -m 2 192.0.2.1:30080; }
+            timeout 100 $M up $F --detach --sample
+            k run polite --image=martlet.local/hello:1 --restart=Never --command -- \\
+                sh -c 'trap "exit 7" TERM; echo trapped; while :; do sleep 0.1; done'
+            trapped() { k logs polite | grep trapped; }; until_true trapped
+            echo "== mctl"; $D/bin/mctl get pod polite -o name
+            echo "== stop"; $M stop $F >/dev/null; answers >/dev/null && echo pods
+            curl -sk -m 2 https://127.0.0.1:6443 || echo gone
+            echo "== all"; timeout 90 $M stop $F --all | tail -n 1
+            pgrep -r S,R -l martlet-shim; grep " $D/" /proc/mounts; nft list tables | grep martlet
+            echo "== up"; timeout 100 $M up $F --detach >/dev/null; until_true answers && echo back
+            code() { k get pod polite -o jsonpath='{..state.terminated.exitCode}' | grep .; }; until_true code; code
+            """
+        )
+        #expect(output["mctl"] == "pod/polite", "\(output[""] ?? "")")
+        #expect(output["stop"] == "pods\ngone")
+        #expect(output["all"] == "Stopped. `martlet up` starts the cluster and its pods again.")
+        #expect(output["up"] == "back\n7")
+    }
+}
