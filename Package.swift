@@ -106,7 +106,7 @@ let package = Package(
         .target(name: "CLinux"),
         // Layer 1: values
         library("Core", [logging]),
-        library("CEL"),
+        library("CEL", ["Core"]),
         library("Wire", ["Core", "CMessages", "CProtobufC"]),
         library("KubernetesAPI", ["Core", "CEL", "Wire", yams]),
         // Layer 2: engines
@@ -218,6 +218,7 @@ let package = Package(
             swiftSettings: strict
         ),
         tests("FuzzTests", ["Core", "Fuzzing"], resources: [.copy("Corpus")]),
+        tests("CoreTests", ["Core"]),
         tests("CELTests", ["CEL", "Core"]),
         tests("WireTests", ["Core", "Wire", "TestSupport"]),
         tests("KubernetesAPITests", ["CEL", "Core", "KubernetesAPI", "TestSupport", "Wire"]),

@@ -46,7 +46,7 @@ struct RequestTests {
         ] as [(Int64, String)]
     )
     func datesAreWrittenForHTTP(seconds: Int64, text: String) {
-        #expect(HTTPDate.text(Instant(nanosecondsSinceEpoch: seconds * 1_000_000_000)) == text)
+        #expect(TimeText.httpDate(Instant(nanosecondsSinceEpoch: seconds * 1_000_000_000)) == text)
     }
 
     @Test func queriesAreDecoded() {

@@ -147,7 +147,7 @@ struct SimulatedPod {
         case .runPreStop(let id, let name, _):
             return self.note("hook \(name)", self.slowHooks ? [] : [.preStopRan(id: id)])
         case .stopContainer(let id, let name, let grace):
-            return self.note("stop \(name) \(GoDuration.text(grace))", self.stop(id))
+            return self.note("stop \(name) \(DurationText.rounded(grace))", self.stop(id))
         case .removeContainers(let ids):
             self.runtime.remove(containers: Set(ids))
             return self.note("remove \(ids.joined(separator: ","))", [.containersRemoved(ids: ids)])

@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import Testing
 import Wire
@@ -17,7 +18,7 @@ struct TextTests {
         Span(duration: .seconds(300), text: "5m0s"), Span(duration: .seconds(3723), text: "1h2m3s"),
     ])
     func durationsAreWrittenAsInGo(example: Span) {
-        #expect(GoDuration.text(example.duration) == example.text)
+        #expect(DurationText.rounded(example.duration) == example.text)
     }
 
     @Test func targetsAreTakenApart() {

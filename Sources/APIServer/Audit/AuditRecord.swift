@@ -118,7 +118,11 @@ final class AuditRecord: Sendable {
 
     private static func json(_ time: Instant) -> JSONValue {
         .string(
-            TimeText.encode(seconds: time.secondsSinceEpoch, nanoseconds: time.nanosecondOfSecond, micros: true)
+            TimeText.encode(
+                seconds: time.secondsSinceEpoch,
+                nanoseconds: time.nanosecondOfSecond,
+                fraction: .microseconds
+            )
         )
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// Who decides on requests, one after the other: a file of kind `AuthorizationConfiguration`

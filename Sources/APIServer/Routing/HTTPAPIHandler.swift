@@ -92,7 +92,7 @@ struct HTTPAPIHandler: HTTPHandler {
     private func headers(of answer: APIResponse) -> HTTPHeaders {
         var headers = answer.headers
         if headers.first("cache-control") == nil { headers.append("cache-control", "no-cache, private") }
-        headers.append("date", HTTPDate.text(self.clock.now()))
+        headers.append("date", TimeText.httpDate(self.clock.now()))
         return headers
     }
 

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// How long a request may take.

@@ -1,3 +1,5 @@
+internal import Core
+
 /// The functions that turn a value of one type into another.
 enum CELConversions {
     static func call(_ name: String, _ value: CELValue) throws(CELEvaluationError) -> CELValue {
@@ -45,10 +47,10 @@ enum CELConversions {
         case .duration(let duration): return duration
         case .int(let nanoseconds): return CELDuration(nanoseconds: nanoseconds)
         case .string(let text):
-            do throws(CELDuration.Fault) {
-                return try CELDuration(parsing: text)
+            do throws(DurationText.ParseError) {
+                return CELDuration(nanoseconds: try DurationText.parse(text))
             } catch {
-                throw .message(error.text)
+                throw .message(error.message)
             }
         default: throw .noSuchOverload
         }

@@ -41,7 +41,7 @@ package enum CELDecimalText {
         let all = padded + Array(repeating: 0, count: max(0, ahead + precision - padded.count))
         var text = (number.sign == .minus ? "-" : "") + all.prefix(ahead).map(String.init).joined()
         if precision > 0 { text += "." + all.dropFirst(ahead).prefix(precision).map(String.init).joined() }
-        if let exponent { text += "e" + (exponent < 0 ? "-" : "+") + CELDate.padded(abs(exponent), 2) }
+        if let exponent { text += "e\(exponent < 0 ? "-" : "+")\(abs(exponent) < 10 ? "0" : "")\(abs(exponent))" }
         return text
     }
 

@@ -1,3 +1,4 @@
+internal import Core
 internal import FoundationEssentials
 
 /// Time zones as Go's `time.LoadLocation` and cel-go know them.
@@ -14,17 +15,7 @@ enum CELTimeZone {
     /// a zone by its name. Nil when there is no such zone.
     static func offset(of zone: String, at timestamp: CELTimestamp) -> Int? {
         if zone == "UTC" || zone.isEmpty { return 0 }
-        return Self.fixed(zone) ?? Self.named(zone, timestamp)
-    }
-
-    private static func fixed(_ zone: String) -> Int? {
-        var reader = CELTimeReader(zone)
-        let isWest = reader.take("-")
-        if !isWest { _ = reader.take("+") }
-        guard let hours = reader.number(2), reader.take(":"), let minutes = reader.number(2), reader.isAtEnd,
-            hours < 24, minutes < 60
-        else { return nil }
-        return (isWest ? -1 : 1) * (hours * 3600 + minutes * 60)
+        return TimeText.zoneOffset(zone) ?? TimeText.zoneOffset("+" + zone) ?? Self.named(zone, timestamp)
     }
 
     private static func named(_ zone: String, _ timestamp: CELTimestamp) -> Int? {

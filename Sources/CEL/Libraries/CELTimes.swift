@@ -1,3 +1,5 @@
+internal import Core
+
 /// The parts of times.
 enum CELTimes {
     static func call(
@@ -13,20 +15,17 @@ enum CELTimes {
             }
             offset = Int64(ahead)
         }
-        let seconds = timestamp.seconds + offset
-        let days = Int((seconds >= 0 ? seconds : seconds - 86_399) / 86_400)
-        let time = Int(seconds) - days * 86_400
-        let date = CELDate(daysSince1970: days)
+        let time = CivilTime(secondsSinceEpoch: timestamp.seconds + offset)
         switch name {
-        case "getFullYear": return .int(Int64(date.year))
-        case "getMonth": return .int(Int64(date.month - 1))
-        case "getDayOfYear": return .int(Int64(date.dayOfYear))
-        case "getDayOfMonth": return .int(Int64(date.day - 1))
-        case "getDate": return .int(Int64(date.day))
-        case "getDayOfWeek": return .int(Int64(date.dayOfWeek))
-        case "getHours": return .int(Int64(time / 3600))
-        case "getMinutes": return .int(Int64(time / 60 % 60))
-        case "getSeconds": return .int(Int64(time % 60))
+        case "getFullYear": return .int(Int64(time.year))
+        case "getMonth": return .int(Int64(time.month - 1))
+        case "getDayOfYear": return .int(Int64(time.dayOfYear))
+        case "getDayOfMonth": return .int(Int64(time.day - 1))
+        case "getDate": return .int(Int64(time.day))
+        case "getDayOfWeek": return .int(Int64(time.weekday))
+        case "getHours": return .int(Int64(time.hour))
+        case "getMinutes": return .int(Int64(time.minute))
+        case "getSeconds": return .int(Int64(time.second))
         case "getMilliseconds": return .int(Int64(timestamp.nanoseconds / 1_000_000))
         default: throw .noSuchOverload
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// The text of a description while it is written: lines of tab-separated cells, two spaces a level.
@@ -74,13 +75,7 @@ enum Describing {
 
     /// A time by its seconds since 1970.
     static func date(seconds: Int64) -> String {
-        let stamp = TimeText.encode(seconds: seconds)
-        let days = ((seconds / 86_400 + 4) % 7 + 7) % 7
-        let weekday = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"][Int(days)]
-        let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
-        let parts = stamp.split { "-T:Z".contains($0) }.map(String.init)
-        guard parts.count == 6, let month = Int(parts[1]), months.indices.contains(month - 1) else { return stamp }
-        return "\(weekday), \(parts[2]) \(months[month - 1]) \(parts[0]) \(parts[3]):\(parts[4]):\(parts[5]) +0000"
+        TimeText.rfc1123(seconds: seconds, zoneName: "+0000")
     }
 
     static func owner(_ metadata: MetaV1.ObjectMeta) -> String? {

@@ -12,7 +12,7 @@ extension CronSchedule {
             var moment = Self.minute(after: instant)
             let end = instant + .seconds(5 * 366 * 86_400)
             while moment < end {
-                let time = CivilTime(moment + offset(moment))
+                let time = CivilTime(secondsSinceEpoch: (moment + offset(moment)).secondsSinceEpoch)
                 if !months.values.contains(time.month) || !Self.includes(time, days, weekdays) {
                     // On to the next midnight.
                     moment = moment + .seconds(86_400 - time.secondOfDay)

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// The kubelet's flags for thresholds of eviction: lists of `signal<value` and `signal=value`.

@@ -69,7 +69,7 @@ extension PodMachine {
         case .success(let image):
             self.tracks[name]?.image = .present(reference: image.reference)
             self.tracks[name]?.imageBackOff = .kubernetes
-            let took = GoDuration.text(image.duration)
+            let took = DurationText.rounded(image.duration)
             let text =
                 "Successfully pulled image \"\(container.image)\" in \(took) (\(took) including waiting). "
                 + "Image size: \(image.sizeBytes) bytes."

@@ -201,7 +201,7 @@ extension PodMachine {
             return false
         }
         let id = "\(self.pod.metadata.name)_\(self.pod.metadata.namespace)(\(self.pod.metadata.uid))"
-        let delay = GoDuration.text(track.crashBackOff.current)
+        let delay = DurationText.rounded(track.crashBackOff.current)
         let text = "back-off \(delay) restarting failed container=\(name) pod=\(id)"
         self.tracks[name]?.problem = WaitingReason("CrashLoopBackOff", text)
         if track.announcedCrash != latest.id {

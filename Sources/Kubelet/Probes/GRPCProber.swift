@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import RPC
 internal import Transport
@@ -49,7 +50,7 @@ struct GRPCProber: Sendable {
 
     /// In the words a kubelet uses for what went wrong.
     private static func text(_ error: GRPCStatus, _ address: String, _ timeout: Duration) -> String {
-        let limit = GoDuration.text(timeout)
+        let limit = DurationText.rounded(timeout)
         switch error.code {
         case .unimplemented:
             return "error: this server does not implement the grpc health protocol (grpc.health.v1.Health): "

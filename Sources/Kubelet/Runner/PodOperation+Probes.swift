@@ -70,7 +70,7 @@ extension PodOperation {
         } catch {
             guard error.code == .deadlineExceeded else { return .error("\(error)") }
             let words = command.map { "\"\($0)\"" }.joined(separator: " ")
-            return .failure("command timed out: [\(words)] timed out after \(GoDuration.text(timeout))")
+            return .failure("command timed out: [\(words)] timed out after \(DurationText.rounded(timeout))")
         }
     }
 }

@@ -1,3 +1,5 @@
+internal import Core
+
 /// The formats of texts that schemas may name. Others say nothing.
 enum SchemaFormat {
     private static let checks: [String: @Sendable (String) -> Bool] = [

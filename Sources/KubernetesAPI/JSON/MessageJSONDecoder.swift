@@ -1,3 +1,4 @@
+internal import Core
 package import Wire
 
 /// Reads JSON into messages as Go's decoder reads it into Kubernetes' types: names are case-sensitive, null means

@@ -1,3 +1,4 @@
+internal import Core
 package import Wire
 
 /// Writes messages as the JSON that Kubernetes' Go types give, key order and omission included.
@@ -132,7 +133,8 @@ package struct MessageJSONEncoder {
         case .time, .microTime:
             guard !message.isEmpty else { return self.null() }
             let nanoseconds: Int32 = message[2]
-            let text = TimeText.encode(seconds: message[1], nanoseconds: nanoseconds, micros: form == .microTime)
+            let fraction: TimeText.Fraction = form == .microTime ? .microseconds : .omitted
+            let text = TimeText.encode(seconds: message[1], nanoseconds: nanoseconds, fraction: fraction)
             self.writer.string(text)
         case .intOrString:
             let type: Int64 = message[1]

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// Numbers, maps and messages with a JSON form of their own.

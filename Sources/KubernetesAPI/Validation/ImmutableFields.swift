@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// The fields that a write may not change, by kind.

@@ -1,3 +1,5 @@
+internal import Core
+
 /// Writes YAML as kubectl prints it: keys sorted, two spaces a level, lists level with their key.
 package enum YAMLWriter {
     package static func text(_ value: JSONValue) -> String {

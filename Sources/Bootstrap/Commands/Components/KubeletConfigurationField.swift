@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// A field of a `KubeletConfiguration`, and the flag that says the same.

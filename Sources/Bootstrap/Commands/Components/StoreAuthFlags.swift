@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Store
 
 /// etcd's flags for users' passwords and tokens. They matter once authentication is enabled.
@@ -40,32 +41,14 @@ struct StoreAuthFlags: ParsableArguments {
             let known = SignedTokens.Method.allCases.map(\.rawValue).joined(separator: ", ")
             throw BootstrapError(.badOption, "--auth-token: sign-method is one of \(known)")
         }
-        guard let timeToLive = Self.duration(options["ttl"] ?? "5m") else {
+        guard let nanoseconds = DurationText.decode(options["ttl"] ?? "5m"), nanoseconds >= 1_000_000_000 else {
             throw BootstrapError(.badOption, "--auth-token: ttl is a time such as 5m")
         }
         return try await SignedTokens(
             method,
             publicKey: try options["pub-key"].map { try RequiredFile.read($0, flag: "--auth-token pub-key") },
             privateKey: try options["priv-key"].map { try RequiredFile.read($0, flag: "--auth-token priv-key") },
-            timeToLive: timeToLive
+            timeToLive: .nanoseconds(nanoseconds)
         )
-    }
-
-    /// Reads `1h30m`, `5m`, `90s`; nil if it is no such time, or less than a second.
-    static func duration(_ text: String) -> Duration? {
-        var (seconds, number) = (0, 0)
-        var hasDigits = false
-        for character in text {
-            if let digit = character.wholeNumberValue {
-                guard number < 100_000_000 else { return nil }
-                number = number * 10 + digit
-                hasDigits = true
-                continue
-            }
-            guard hasDigits, let unit = ["h": 3600, "m": 60, "s": 1][character] else { return nil }
-            seconds += number * unit
-            (number, hasDigits) = (0, false)
-        }
-        return !hasDigits && seconds > 0 ? .seconds(seconds) : nil
     }
 }

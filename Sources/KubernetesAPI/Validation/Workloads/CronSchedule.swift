@@ -1,3 +1,5 @@
+internal import Core
+
 /// When a cron job runs: five fields (minute, hour, day of month, month, day of week), a short form such as `@hourly`,
 /// or `@every 90m`.
 package struct CronSchedule: Hashable, Sendable {
@@ -86,10 +88,8 @@ package struct CronSchedule: Hashable, Sendable {
         )
     }
 
-    private static let monthNames = [
-        "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
-    ]
-    private static let weekdayNames = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"]
+    private static let monthNames = CivilTime.monthNames.map { $0.lowercased() }
+    private static let weekdayNames = CivilTime.weekdayNames.map { $0.lowercased() }
 
     private static func field(
         _ text: String,
