@@ -7,7 +7,7 @@ extension APIServer {
         _ configuration: Configuration,
         _ store: any KeyValueStore
     ) throws -> ServiceAllocation {
-        guard let addresses = IPv4Range(configuration.serviceCIDR) else {
+        guard let addresses = ClusterIPRange(configuration.serviceCIDR) else {
             throw StatusError.internalError("\(configuration.serviceCIDR) is no range of IPv4 addresses")
         }
         let random: @Sendable () -> UInt64 = {

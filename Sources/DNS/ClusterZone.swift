@@ -1,3 +1,4 @@
+internal import Core
 package import DNSMessages
 package import KubernetesAPI
 
@@ -100,10 +101,10 @@ package struct ClusterZone: Sendable {
             self.addHeadless(name, slices: slices)
             return
         }
-        let data = addresses.compactMap(IPAddress.init).map(\.data)
+        let data = addresses.compactMap(IPAddress.init(_:)).map(\.data)
         guard !data.isEmpty else { return }
         self.add(data, at: name)
-        for address in addresses.compactMap(IPAddress.init) { self.add([.ptr(name)], at: address.reverseName) }
+        for address in addresses.compactMap(IPAddress.init(_:)) { self.add([.ptr(name)], at: address.reverseName) }
         for port in service.spec.ports {
             guard let number = UInt16(exactly: port.port) else { continue }
             self.addPort(port.name, port.protocol, number: number, of: name, target: name)
@@ -115,7 +116,7 @@ package struct ClusterZone: Sendable {
         self.add([], at: name)
         for slice in slices {
             for endpoint in slice.endpoints where endpoint.conditions.ready ?? true {
-                for address in endpoint.addresses.compactMap(IPAddress.init) {
+                for address in endpoint.addresses.compactMap(IPAddress.init(_:)) {
                     let label = endpoint.hostname.flatMap { $0.isEmpty ? nil : $0 } ?? address.label
                     guard let host = name.child(label) else { continue }
                     self.add([address.data], at: name)

@@ -1,3 +1,4 @@
+package import Core
 package import DNSMessages
 internal import KubernetesAPI
 
@@ -14,10 +15,10 @@ package struct DNSConfiguration: Sendable {
     /// Addresses of servers in that file that are never asked, as they would ask this one in turn.
     package var ignoredServers: Set<String> = []
     /// The addresses of clients that are answered, beside the machine's own: those of pods and nodes.
-    package var clients: [AddressBlock]
+    package var clients: [CIDR]
 
     /// Describes a server.
-    package init(address: String, port: Int, domain: DNSName, clients: [AddressBlock]) {
+    package init(address: String, port: Int, domain: DNSName, clients: [CIDR]) {
         self.address = address
         self.port = port
         self.domain = domain

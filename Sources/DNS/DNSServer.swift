@@ -47,7 +47,7 @@ package struct DNSServer: Sendable {
         let listener = DNSListener(
             address: self.configuration.address,
             port: self.configuration.port,
-            permission: QueryPermission(AddressBlock.loopback + self.configuration.clients),
+            permission: QueryPermission(QueryPermission.loopback + self.configuration.clients),
             responder: QueryResponder(zone: zone, forwarder: Forwarder { resolver.servers() })
         )
         try await withThrowingTaskGroup(of: Void.self) { group in

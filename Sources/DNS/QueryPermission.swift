@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Synchronization
@@ -14,17 +15,19 @@ final class QueryPermission: Sendable {
         var readAt: NIODeadline?
     }
 
-    private let blocks: [AddressBlock]
+    static let loopback = ["127.0.0.0/8", "::1/128"].compactMap { CIDR($0) }
+
+    private let blocks: [CIDR]
     private let readOwnAddresses: @Sendable () -> [SocketAddress]
     private let own = Mutex(Own())
 
-    init(_ blocks: [AddressBlock], readOwnAddresses: @escaping @Sendable () -> [SocketAddress] = machineAddresses) {
+    init(_ blocks: [CIDR], readOwnAddresses: @escaping @Sendable () -> [SocketAddress] = machineAddresses) {
         self.blocks = blocks
         self.readOwnAddresses = readOwnAddresses
     }
 
     func includes(_ client: SocketAddress?, now: NIODeadline = .now()) -> Bool {
-        guard let address = client.flatMap(IPAddress.init) else { return false }
+        guard let address = client.flatMap(IPAddress.init(_:)) else { return false }
         return self.blocks.contains { $0.contains(address) } || self.isOwn(address, now: now)
     }
 
@@ -33,7 +36,7 @@ final class QueryPermission: Sendable {
         self.own.withLock { own in
             if own.addresses.contains(address) { return true }
             if let readAt = own.readAt, now - readAt < Self.ownAddressesAge { return false }
-            own.addresses = Set(self.readOwnAddresses().compactMap(IPAddress.init))
+            own.addresses = Set(self.readOwnAddresses().compactMap(IPAddress.init(_:)))
             own.readAt = now
             return own.addresses.contains(address)
         }

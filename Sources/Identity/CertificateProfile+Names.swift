@@ -1,3 +1,4 @@
+internal import Core
 internal import SwiftASN1
 internal import X509
 
@@ -19,7 +20,7 @@ extension CertificateProfile {
         get throws {
             var names: [GeneralName] = self.dnsNames.map { .dnsName($0) }
             for address in self.ipAddresses {
-                guard let bytes = IPAddressBytes(text: address)?.bytes else {
+                guard let bytes = IPAddress(keepingMapped: address)?.bytes else {
                     throw IdentityError(.invalidName, "name a certificate's holder: \(address) is not an IP address")
                 }
                 names.append(.ipAddress(ASN1OctetString(contentBytes: bytes[...])))

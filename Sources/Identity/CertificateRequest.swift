@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import SwiftASN1
 internal import X509
@@ -39,7 +40,7 @@ package struct CertificateRequest: Sendable {
                 switch name {
                 case .dnsName(let text): dnsNames.append(text)
                 case .ipAddress(let octets):
-                    if let address = IPAddressBytes(bytes: Array(octets.bytes)) { ipAddresses.append(address.text) }
+                    if let address = IPAddress(bytes: Array(octets.bytes)) { ipAddresses.append(address.description) }
                 default: hasOtherNames = true
                 }
             }

@@ -73,8 +73,8 @@ package struct PeerCertificate: Hashable, Sendable {
         var ipAddresses: [String] = []
         for name in try certificate.extensions.subjectAlternativeNames ?? SubjectAlternativeNames() {
             if case .dnsName(let text) = name { dnsNames.append(text) }
-            if case .ipAddress(let octets) = name, let address = IPAddressBytes(bytes: Array(octets.bytes)) {
-                ipAddresses.append(address.text)
+            if case .ipAddress(let octets) = name, let address = IPAddress(bytes: Array(octets.bytes)) {
+                ipAddresses.append(address.description)
             }
         }
         self.dnsNames = dnsNames

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 
 /// The machine's network links and its addresses of IPv4, as the kernel has them at this moment.
@@ -33,7 +34,7 @@ package struct HostLinks: Hashable, Sendable {
         // RTM_GETADDR with `struct ifaddrmsg`; IFA_LOCAL.
         for address in try Netlink.ask(.route, type: 22, [UInt8(AF_INET)] + [UInt8](repeating: 0, count: 7)) {
             guard let local = NetlinkAttributes(address.dropFirst(8)).first(where: { $0.type == 2 }) else { continue }
-            self.addresses.insert(local.value.map(String.init).joined(separator: "."))
+            if let own = IPAddress(bytes: Array(local.value)) { self.addresses.insert(own.description) }
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 
@@ -141,11 +142,10 @@ package struct KernelTable {
         }
         func seconds(_ type: UInt16) -> UInt64 { (value(type) ?? []).reduce(0) { $0 << 8 | UInt64($1) } / 1000 }
         // NFTA_SET_ELEM_KEY with NFTA_DATA_VALUE in it, NFTA_SET_ELEM_TIMEOUT and _EXPIRATION.
-        guard let address = value(1).flatMap({ key in NetlinkAttributes(key).first { $0.type == 1 }?.value }),
-            address.count == 4, seconds(5) > 0
+        guard let bytes = value(1).flatMap({ key in NetlinkAttributes(key).first { $0.type == 1 }?.value }),
+            let address = IPAddress(bytes: Array(bytes)), address.isIPv4, seconds(5) > 0
         else { return nil }
-        let text = address.map { String($0) }.joined(separator: ".")
-        return "\(text) timeout \(seconds(4))s expires \(seconds(5))s"
+        return "\(address) timeout \(seconds(4))s expires \(seconds(5))s"
     }
 
     /// - Parameter names: the first attributes: the table's name, then that of what is in it.

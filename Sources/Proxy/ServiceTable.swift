@@ -1,3 +1,4 @@
+internal import Core
 package import KubernetesAPI
 
 /// Reads services and their endpoint slices as the ports that rules are made for. Pure.
@@ -129,11 +130,8 @@ package enum ServiceTable {
 
     /// The canonical text of an IPv4 network; nil for others.
     private static func network(_ text: String) -> String? {
-        let parts = text.filter { !$0.isWhitespace }.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count == 2, !parts[0].contains(":"), let address = IPAddress(String(parts[0])),
-            let bits = UInt8(parts[1]), bits <= 32
-        else { return nil }
-        return "\(address)/\(bits)"
+        guard let range = CIDR(text.filter { !$0.isWhitespace }), range.address.isIPv4 else { return nil }
+        return range.description
     }
 
     /// The canonical text of an IPv4 address that other machines may reach: nothing else reaches a script, whatever the

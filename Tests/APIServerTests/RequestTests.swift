@@ -74,7 +74,7 @@ struct RequestTests {
     }
 
     @Test func addressesOfARange() throws {
-        let range = try #require(IPv4Range("10.96.0.0/12"))
+        let range = try #require(ClusterIPRange("10.96.0.0/12"))
         #expect(range.address(at: 0) == "10.96.0.1")
         #expect(range.address(at: 9) == "10.96.0.10")
         #expect(range.index(of: "10.96.0.10") == 9)
@@ -83,8 +83,8 @@ struct RequestTests {
         #expect(range.index(of: "10.100.0.10") == 4 << 16 | 9)
         #expect(range.index(of: "10.111.255.254") == range.usableCount - 1)
         #expect(range.index(of: "10.111.255.255") == nil)
-        #expect(IPv4Range("10.96.0.0/33") == nil)
-        #expect(IPv4Range("nonsense") == nil)
+        #expect(ClusterIPRange("10.96.0.0/33") == nil)
+        #expect(ClusterIPRange("nonsense") == nil)
     }
 
     @Test func bitmapsAreOneGreatInteger() {

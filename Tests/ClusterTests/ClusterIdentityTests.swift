@@ -38,7 +38,7 @@ struct ClusterIdentityTests {
     private static func with(_ body: (Files) async throws -> Void) async throws {
         let directory = FileManager.default.temporaryDirectory.appending(path: "martlet-\(UUID().uuidString)").path
         defer { try? FileManager.default.removeItem(atPath: directory) }
-        let ranges = try (#require(AddressRange("10.244.0.0/16")), #require(AddressRange("10.96.0.0/12")))
+        let ranges = try (#require(CIDR("10.244.0.0/16")), #require(CIDR("10.96.0.0/12")))
         var options = ClusterOptions(
             nodeName: "n1",
             nodeAddress: "192.0.2.1",

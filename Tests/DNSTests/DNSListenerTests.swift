@@ -117,7 +117,7 @@ struct DNSListenerTests {
     private static func serving(
         _ zone: ClusterZone,
         upstreams: [UpstreamServer],
-        permission: QueryPermission = QueryPermission(AddressBlock.loopback),
+        permission: QueryPermission = QueryPermission(QueryPermission.loopback),
         _ body: @escaping @Sendable (Int) async throws -> Void
     ) async throws {
         let listener = DNSListener(

@@ -1,3 +1,4 @@
+import Core
 import NIOCore
 import Synchronization
 import Testing
@@ -24,13 +25,13 @@ struct QueryPermissionTests {
         ("2001:db8::/33", "2001:db8:8000::1", false),
     ])
     func clientsOfTheBlocksAreServed(block: String, client: String, isServed: Bool) throws {
-        let permission = QueryPermission([try #require(AddressBlock(block))], readOwnAddresses: { [] })
+        let permission = QueryPermission([try #require(CIDR(addressOrRange: block))], readOwnAddresses: { [] })
         #expect(permission.includes(try self.address(client)) == isServed)
     }
 
     @Test(arguments: ["", "10.244.0.0/33", "10.244.0.0/-1", "10.244.0/16", "10.244.0.0/16/2", "pods", "/8"])
     func whatIsNoBlockIsNotRead(text: String) {
-        #expect(AddressBlock(text) == nil)
+        #expect(CIDR(addressOrRange: text) == nil)
     }
 
     @Test func theMachineItselfIsServedAndAFloodReadsItsAddressesOnce() throws {

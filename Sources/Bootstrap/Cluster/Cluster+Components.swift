@@ -127,7 +127,7 @@ extension Cluster {
             address: self.options.nodeAddress,
             port: self.options.dnsPort,
             domain: domain,
-            clients: [self.options.podRange, self.options.serviceRange].compactMap { AddressBlock($0.description) }
+            clients: [self.options.podRange, self.options.serviceRange]
         )
         configuration.ignoredServers = [self.options.dnsServiceAddress, self.options.nodeAddress]
         try await DNSServer(

@@ -1,4 +1,5 @@
 internal import APIServer
+internal import Core
 internal import Identity
 internal import KubernetesAPI
 

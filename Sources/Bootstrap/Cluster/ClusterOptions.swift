@@ -1,4 +1,5 @@
 package import APIServer
+package import Core
 package import KubernetesAPI
 
 /// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
@@ -24,9 +25,9 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The port where the cluster's DNS server listens; pods reach it through its service.
     package var dnsPort = 10053
     /// The addresses of pods.
-    package var podRange: AddressRange
+    package var podRange: CIDR
     /// The addresses of services.
-    package var serviceRange: AddressRange
+    package var serviceRange: CIDR
     /// The cluster's domain.
     package var domain = "cluster.local"
     /// Whether the runtime's system call filter (seccomp) applies to containers that name none.
@@ -50,7 +51,7 @@ package struct ClusterOptions: Hashable, Sendable {
     package var serverFlags: [String: String] = [:]
 
     /// The usual choices for a node.
-    package init(nodeName: String, nodeAddress: String, podRange: AddressRange, serviceRange: AddressRange) {
+    package init(nodeName: String, nodeAddress: String, podRange: CIDR, serviceRange: CIDR) {
         self.nodeName = nodeName
         self.nodeAddress = nodeAddress
         self.podRange = podRange
@@ -58,23 +59,23 @@ package struct ClusterOptions: Hashable, Sendable {
     }
 
     /// The node's part of the pods' addresses: the first /24.
-    package var nodePodRange: AddressRange {
-        self.podRange.part(at: 0, prefixLength: max(24, self.podRange.prefixLength)) ?? self.podRange
+    package var nodePodRange: CIDR {
+        self.podRange.subnet(at: 0, prefixLength: max(24, self.podRange.prefixLength)) ?? self.podRange
     }
 
     /// The node's own address among those of its pods: the first of them.
     package var podGateway: String {
-        self.nodePodRange.address(at: 1) ?? ""
+        self.nodePodRange.address(at: 1)?.description ?? ""
     }
 
     /// The address of the service `kubernetes`: the first of the range.
     package var apiServiceAddress: String {
-        self.serviceRange.address(at: 1) ?? ""
+        self.serviceRange.address(at: 1)?.description ?? ""
     }
 
     /// The address of the cluster's DNS service: the tenth of the range.
     package var dnsServiceAddress: String {
-        self.serviceRange.address(at: 10) ?? ""
+        self.serviceRange.address(at: 10)?.description ?? ""
     }
 
     /// What tells this cluster's traces in the kernel from those of others: empty for the usual directories.

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import KubernetesAPI
 
@@ -64,6 +65,6 @@ package enum NodeAddress {
     private static func text(_ address: in_addr) -> String? {
         let number = UInt32(bigEndian: address.s_addr)
         guard number != 0 else { return nil }
-        return [24, 16, 8, 0].map { String(number >> $0 & 0xFF) }.joined(separator: ".")
+        return IPAddress(ipv4Number: number).description
     }
 }

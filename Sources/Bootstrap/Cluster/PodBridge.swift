@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Subprocess
 
@@ -18,7 +19,7 @@ struct PodBridge {
         guard self.options.nodeAddress == gateway else { return }
         if if_nametoindex(name) == 0 {
             // A bridge without an address of its own changes it with every pod, which neighbours notice late.
-            let bytes = gateway.split(separator: ".").compactMap { UInt8($0) }.map { String($0, radix: 16) }
+            let bytes = (IPAddress(gateway)?.bytes ?? []).map { String($0, radix: 16) }
             let address = (["0a", "58"] + bytes).joined(separator: ":")
             try await Self.ip("link", "add", "name", name, "address", address, "type", "bridge")
         }

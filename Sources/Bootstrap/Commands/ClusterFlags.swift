@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 
 /// The flags that say which cluster is meant: the same for all commands that work on one.
 struct ClusterFlags: ParsableArguments {
@@ -57,14 +58,14 @@ struct ClusterFlags: ParsableArguments {
 
     /// The flags as one value, checked.
     func options() throws -> ClusterOptions {
-        guard let podRange = AddressRange(self.podCIDR), podRange.prefixLength <= 29 else {
+        guard let podRange = CIDR(ipv4Network: self.podCIDR), podRange.prefixLength <= 29 else {
             throw BootstrapError(.badOption, "--pod-cidr \(self.podCIDR) is no range of at least 8 IPv4 addresses")
         }
-        guard let serviceRange = AddressRange(self.serviceCIDR), serviceRange.prefixLength <= 28 else {
+        guard let serviceRange = CIDR(ipv4Network: self.serviceCIDR), serviceRange.prefixLength <= 28 else {
             throw BootstrapError(.badOption, "--service-cidr \(self.serviceCIDR) is no range of at least 16 addresses")
         }
         let address = self.nodeIP ?? NodeAddress.detect()
-        guard AddressRange("\(address)/32") != nil else {
+        guard IPAddress(keepingMapped: address)?.isIPv4 == true else {
             throw BootstrapError(.badOption, "--node-ip \(address) is no IPv4 address")
         }
         let isReachable = NodeAddress.isReachable(address)

@@ -1,3 +1,5 @@
+internal import Core
+
 /// Kubernetes' functions that read addresses and networks.
 enum CELNetworks {
     static func call(_ name: String, _ value: CELValue) throws(CELEvaluationError) -> CELValue {
@@ -20,20 +22,20 @@ enum CELNetworks {
     private static func fault(_ text: String) -> String {
         guard let slash = text.lastIndex(of: "/") else { return "no '/'" }
         let address = String(text[..<slash])
-        if CELAddress(address) == nil { return "ParseAddr(\(CELFormatText.quote(address))): unable to parse IP" }
+        if IPAddress(address) == nil { return "ParseAddr(\(CELFormatText.quote(address))): unable to parse IP" }
         return "bad bits after slash: \(CELFormatText.quote(String(text[text.index(after: slash)...])))"
     }
 
     private static func address(_ text: String) throws(CELEvaluationError) -> CELAddress {
         let quoted = CELFormatText.quote(text)
-        if let percent = text.firstIndex(of: "%"), CELAddress(String(text[..<percent])) != nil {
+        if let percent = text.firstIndex(of: "%"), IPAddress(String(text[..<percent])) != nil {
             throw .message("IP address \(quoted) with zone value is not allowed")
         }
-        guard let address = CELAddress(text) else {
+        guard let address = IPAddress(keepingMapped: text) else {
             let cause = "ParseAddr(\(quoted)): unable to parse IP"
             throw .message("IP Address \(quoted) parse error during conversion from string: \(cause)")
         }
         guard !address.isMapped else { throw .message("IPv4-mapped IPv6 address \(quoted) is not allowed") }
-        return address
+        return CELAddress(address: address)
     }
 }

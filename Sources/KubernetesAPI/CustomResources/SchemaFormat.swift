@@ -3,9 +3,9 @@ internal import Core
 /// The formats of texts that schemas may name. Others say nothing.
 enum SchemaFormat {
     private static let checks: [String: @Sendable (String) -> Bool] = [
-        "ipv4": { IPAddressText.isAddress($0) && !$0.contains(":") },
-        "ipv6": { IPAddressText.isAddress($0) && $0.contains(":") },
-        "cidr": Self.isCIDR,
+        "ipv4": { IPAddress(keepingMapped: $0)?.isIPv4 == true },
+        "ipv6": { IPAddress(keepingMapped: $0)?.isIPv4 == false },
+        "cidr": { CIDR(strict: $0) != nil },
         "mac": Self.isMAC,
         "uuid": Self.isUUID,
         "uuid3": { Self.isUUID($0) && Self.hex($0).dropFirst(12).first == "3" },
@@ -32,14 +32,6 @@ enum SchemaFormat {
 
     /// `date-time` and `datetime` are one.
     private static func normalized(_ format: String) -> String { format.replacing("-", with: "") }
-
-    private static func isCIDR(_ text: String) -> Bool {
-        let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count == 2, IPAddressText.isAddress(String(parts[0])), let bits = UInt8(parts[1]),
-            String(bits) == parts[1]
-        else { return false }
-        return bits <= (parts[0].contains(":") ? 128 : 32)
-    }
 
     private static func isMAC(_ text: String) -> Bool {
         for separator in [":", "-"] {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// Checks that many rules are made of.
@@ -150,13 +151,13 @@ enum Check {
 
     /// An address and the number of its bits that count.
     static func network(_ value: String, _ path: FieldPath) -> [FieldError] {
-        IPAddressText.network(value) == nil ? [.invalid(path, value, Self.noNetwork)] : []
+        CIDR(value) == nil ? [.invalid(path, value, Self.noNetwork)] : []
     }
 
     static let noNetwork = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
 
     static func ipAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
-        IPAddressText.isAddress(value)
+        IPAddress(value) != nil
             ? [] : [.invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")]
     }
 

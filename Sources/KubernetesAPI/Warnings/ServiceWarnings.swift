@@ -1,3 +1,5 @@
+internal import Core
+
 /// What makers of services are told.
 enum ServiceWarnings {
     static func texts(_ service: CoreV1.Service) -> [String] {

@@ -1,3 +1,4 @@
+import Core
 import Foundation
 import Identity
 import Testing
@@ -12,8 +13,8 @@ struct OwnedDirectoryTests {
         var options = ClusterOptions(
             nodeName: "node",
             nodeAddress: "192.0.2.1",
-            podRange: try #require(AddressRange("10.244.0.0/16")),
-            serviceRange: try #require(AddressRange("10.96.0.0/12"))
+            podRange: try #require(CIDR("10.244.0.0/16")),
+            serviceRange: try #require(CIDR("10.96.0.0/12"))
         )
         options.dataDirectory = "\(self.root)/\(data)"
         options.stateDirectory = "\(self.root)/\(state)"

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Core
 import Linux
 import Testing
 
@@ -10,8 +11,8 @@ struct PreflightTests {
         ClusterOptions(
             nodeName: "node",
             nodeAddress: "192.0.2.1",
-            podRange: try #require(AddressRange("10.244.0.0/16")),
-            serviceRange: try #require(AddressRange("10.96.0.0/12"))
+            podRange: try #require(CIDR("10.244.0.0/16")),
+            serviceRange: try #require(CIDR("10.96.0.0/12"))
         )
     }
 

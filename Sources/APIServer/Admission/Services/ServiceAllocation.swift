@@ -8,7 +8,7 @@ internal import Wire
 struct ServiceAllocation: AdmissionStep {
     static let none = "None"
 
-    let addresses: IPv4Range
+    let addresses: ClusterIPRange
     /// The numbers that ports may have on the nodes.
     let ports: ClosedRange<Int>
     let addressAllocator: NumberAllocator

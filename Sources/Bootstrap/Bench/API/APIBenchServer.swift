@@ -17,7 +17,7 @@ final class APIBenchServer {
 
     /// Starts the server and returns when it answers.
     func start(port: Int, logger: Logger) async throws -> APITarget {
-        guard let pods = AddressRange("10.244.0.0/16"), let services = AddressRange("10.96.0.0/12") else {
+        guard let pods = CIDR("10.244.0.0/16"), let services = CIDR("10.96.0.0/12") else {
             throw BenchError(message: "the usual ranges are none")
         }
         var options = ClusterOptions(

@@ -25,7 +25,7 @@ struct DNSCommand: AsyncParsableCommand {
             throw BootstrapError(.badOption, "--cluster-domain \(self.clusterDomain) is no domain name")
         }
         let clients = try self.allowQuery.split(separator: ",").map { text in
-            guard let block = AddressBlock(String(text)) else {
+            guard let block = CIDR(addressOrRange: String(text)) else {
                 throw BootstrapError(.badOption, "--allow-query \(text) is neither an address nor a CIDR")
             }
             return block

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// What must hold of ingresses.
@@ -44,7 +45,7 @@ enum IngressRules {
     private static func errors(_ rule: NetworkingV1.IngressRule, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         if !rule.host.isEmpty {
-            if IPAddressText.isAddress(rule.host) {
+            if IPAddress(rule.host) != nil {
                 errors.append(.invalid(path.child("host"), rule.host, "must be a DNS name, not an IP address"))
             }
             errors += Self.hostErrors(rule.host, path.child("host"))

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// What must hold of what a service says to load balancers outside of the cluster.
@@ -75,7 +76,7 @@ enum LoadBalancerRules {
             let path = FieldPath("status.loadBalancer.ingress").index(index)
             var errors = point.ip.isEmpty ? [] : Check.ipAddress(point.ip, path.child("ip"))
             errors += Check.name(unlessEmpty: point.hostname, path.child("hostname"), NameRules.dnsSubdomain)
-            if IPAddressText.isAddress(point.hostname) {
+            if IPAddress(point.hostname) != nil {
                 errors.append(.invalid(path.child("hostname"), point.hostname, "must be a DNS name, not an IP address"))
             }
             return errors

@@ -1,3 +1,5 @@
+internal import Core
+
 /// What must hold of network policies.
 enum NetworkPolicyRules {
     private static let protocols = ["SCTP", "TCP", "UDP"]
@@ -77,16 +79,16 @@ enum NetworkPolicyRules {
 
     private static func errors(_ block: NetworkingV1.IPBlock, _ path: FieldPath) -> [FieldError] {
         guard !block.cidr.isEmpty else { return [.required(path.child("cidr"))] }
-        guard let whole = IPAddressText.network(block.cidr) else {
+        guard let whole = CIDR(block.cidr) else {
             return [.invalid(path.child("cidr"), block.cidr, Check.noNetwork)]
         }
         var errors: [FieldError] = []
         for (index, text) in block.except.enumerated() {
             let place = path.child("except").index(index)
-            guard let part = IPAddressText.network(text) else {
+            guard let part = CIDR(text) else {
                 return errors + [.invalid(place, text, Check.noNetwork)]
             }
-            let isInside = part.bytes.count == whole.bytes.count && part.bits > whole.bits && whole.holds(part)
+            let isInside = part.prefixLength > whole.prefixLength && whole.contains(part)
             if !isInside { errors.append(.invalid(place, text, "must be a strict subset of `cidr`")) }
         }
         return errors

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// What must hold of the addresses of a service, of which it may have one of each family.

@@ -1,0 +1,85 @@
+/// A range of IP addresses in CIDR notation (RFC 4632): `10.96.0.0/12`, `2001:db8::/32`.
+package struct CIDR: Hashable, Sendable, CustomStringConvertible {
+    /// The address as it was written: it may have host bits set, and may be IPv4-mapped.
+    package private(set) var address: IPAddress
+    /// The number of leading bits that all addresses of the range share.
+    package let prefixLength: Int
+
+    private init?(address: IPAddress, prefixLength: Int) {
+        guard (0...address.bytes.count * 8).contains(prefixLength) else { return nil }
+        self.address = address
+        self.prefixLength = prefixLength
+    }
+
+    /// Reads a range as Go's `net.ParseCIDR` does; nil for anything else.
+    package init?(_ text: String) {
+        let parts = text.split(separator: "/", omittingEmptySubsequences: false)
+        guard parts.count == 2, let address = IPAddress(keepingMapped: String(parts[0])),
+            parts[1].first?.isNumber == true, let length = Int(parts[1])
+        else { return nil }
+        self.init(address: address, prefixLength: length)
+    }
+
+    /// Reads a range as Go's `netip.ParsePrefix` does, which refuses leading zeros in the length as well.
+    package init?(strict text: String) {
+        guard let range = Self(text), text.hasSuffix("/\(range.prefixLength)") else { return nil }
+        self = range
+    }
+
+    /// Reads an IPv4 range that has no host bits set.
+    package init?(ipv4Network text: String) {
+        guard let range = Self(text), range.address.isIPv4, range == range.masked else { return nil }
+        self = range
+    }
+
+    /// Reads an entry of an allow list: a range, or an address for itself alone. IPv4-mapped addresses become IPv4.
+    package init?(addressOrRange text: String) {
+        let range = Self(text)
+        guard let address = range?.address.unmapped ?? IPAddress(text) else { return nil }
+        self.init(address: address, prefixLength: range?.prefixLength ?? address.bytes.count * 8)
+    }
+
+    package var description: String { "\(self.address)/\(self.prefixLength)" }
+
+    /// The range with its host bits cleared.
+    package var masked: CIDR {
+        var range = self
+        range.address = self.address.masked(prefixLength: self.prefixLength)
+        return range
+    }
+
+    /// Tests an address; none of the other family is contained.
+    package func contains(_ address: IPAddress) -> Bool {
+        let (own, other) = (self.address.bytes, address.bytes)
+        let (whole, rest) = self.prefixLength.quotientAndRemainder(dividingBy: 8)
+        guard own.count == other.count, own.prefix(whole) == other.prefix(whole) else { return false }
+        return rest == 0 || (own[whole] ^ other[whole]) >> UInt8(8 - rest) == 0
+    }
+
+    /// Tests for a subset, which the range is of itself.
+    package func contains(_ other: CIDR) -> Bool {
+        self.prefixLength <= other.prefixLength && self.contains(other.address)
+    }
+
+    // MARK: allocation, of IPv4 only
+
+    /// The address so many after the network's own; nil beyond the last.
+    package func address(at index: Int) -> IPAddress? { self.subnet(at: index, prefixLength: 32)?.address }
+
+    /// The inverse of `address(at:)`; nil for an address outside the range.
+    package func index(of address: IPAddress) -> Int? {
+        guard self.contains(address), let number = address.ipv4Number else { return nil }
+        return Int(number & self.hostMask)
+    }
+
+    /// The subnet so many after the first of those with `prefixLength`; nil beyond the last.
+    package func subnet(at index: Int, prefixLength: Int) -> CIDR? {
+        guard let number = self.address.ipv4Number, (self.prefixLength...32).contains(prefixLength), index >= 0,
+            index < 1 << (prefixLength - self.prefixLength)
+        else { return nil }
+        let offset = UInt32(index << (32 - prefixLength))
+        return CIDR(address: IPAddress(ipv4Number: number & ~self.hostMask | offset), prefixLength: prefixLength)
+    }
+
+    private var hostMask: UInt32 { UInt32.max >> self.prefixLength }
+}
