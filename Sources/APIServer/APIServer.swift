@@ -76,7 +76,7 @@ package final class APIServer: Sendable {
         let policies = ValidatingPolicies(stored, hubs, authorizer: authorizer)
         self.policies = policies
         let admission = try Self.admission(configuration, stored, access, allocation, webhooks, policies) {
-            names.withLock { RandomText.nameSuffix(using: &$0) }
+            names.withLock { GeneratedName.suffix(using: &$0) }
         }
         let service = ResourceService(
             stored: stored,

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import Foundation
 internal import JWTKit
@@ -30,7 +31,7 @@ struct AccountPublicKey: Sendable {
             case .p384(let key): key.pemRepresentation + "\n"
             case .p521(let key): key.pemRepresentation + "\n"
             }
-        self.keyID = Self.base64URL(SHA256.hash(data: try PEMDocument(pemString: self.pem).derBytes))
+        self.keyID = Base64.encodeURL(Array(SHA256.hash(data: try PEMDocument(pemString: self.pem).derBytes)))
     }
 
     /// The keys of a file: public keys, certificates and private keys; what else is in it is passed over.
@@ -82,14 +83,14 @@ struct AccountPublicKey: Sendable {
         let named = #""kid":"\#(self.keyID)""#
         func curve(_ name: String, _ parameters: ECDSAParameters?) throws(IdentityError) -> String {
             guard let parameters else { throw IdentityError(.invalidKey, "describe the key \(self.keyID)") }
-            let (x, y) = (Self.safe(parameters.x), Self.safe(parameters.y))
+            let (x, y) = (Base64.urlSafe(parameters.x), Base64.urlSafe(parameters.y))
             return start + #""EC",\#(named),"crv":"\#(name)","alg":"\#(self.algorithm)","x":"\#(x)","y":"\#(y)"}"#
         }
         switch self.material {
         case .rsa(let key):
             do {
                 let numbers = try key.getKeyPrimitives()
-                let (n, e) = (Self.base64URL(numbers.modulus), Self.base64URL(numbers.publicExponent))
+                let (n, e) = (Base64.encodeURL(Array(numbers.modulus)), Base64.encodeURL(Array(numbers.publicExponent)))
                 return start + #""RSA",\#(named),"alg":"RS256","n":"\#(n)","e":"\#(e)"}"#
             } catch {
                 throw IdentityError(.invalidKey, "describe the key \(self.keyID)", cause: error)
@@ -109,14 +110,5 @@ struct AccountPublicKey: Sendable {
         case .p384(let key): await keys.add(ecdsa: key, kid: kid)
         case .p521(let key): await keys.add(ecdsa: key, kid: kid)
         }
-    }
-
-    private static func base64URL(_ bytes: some Sequence<UInt8>) -> String {
-        Self.safe(Data(bytes).base64EncodedString())
-    }
-
-    /// Base64 in the alphabet of URLs, without padding (RFC 4648 §5).
-    private static func safe(_ base64: String) -> String {
-        base64.replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
     }
 }

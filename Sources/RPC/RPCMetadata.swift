@@ -1,3 +1,4 @@
+internal import Core
 internal import Transport
 
 /// Key-value pairs that travel beside a call's messages. Keys are lower case; the values of keys that end in `-bin` are
@@ -27,7 +28,7 @@ package struct RPCMetadata: Hashable, Sendable {
 
     /// The first value of the binary `key`, which must end in `-bin`.
     package func firstBinary(_ key: String) -> [UInt8]? {
-        self.fields.first(key).flatMap(Base64.decode)
+        self.fields.first(key).flatMap(Base64.decodeUnpadded)
     }
 
     /// Adds a pair.
@@ -37,7 +38,7 @@ package struct RPCMetadata: Hashable, Sendable {
 
     /// Adds a pair with a binary value; `key` must end in `-bin`.
     package mutating func appendBinary(_ key: String, _ value: [UInt8]) {
-        self.fields.append(key, Base64.encode(value))
+        self.fields.append(key, Base64.encodeUnpadded(value))
     }
 }
 

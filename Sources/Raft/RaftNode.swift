@@ -1,3 +1,5 @@
+internal import Core
+
 /// One member's Raft: a value without clock, disk or network.
 ///
 /// Input is `tick`, `step`, `propose` and `read`; output is one `Ready` at a time, of which the caller does all, then
@@ -48,7 +50,7 @@ package struct RaftNode: Sendable {
     var electionElapsed = 0
     var heartbeatElapsed = 0
     var electionTimeout: Int
-    private var random: UInt64
+    private var random: SeededGenerator
     var pending = Ready()
     private var persistedHardState: HardState
 
@@ -73,7 +75,7 @@ package struct RaftNode: Sendable {
         }
         _ = self.log.commit(to: hardState.commitIndex)
         self.electionTimeout = settings.electionTicks
-        self.random = settings.seed ^ settings.id.rawValue
+        self.random = SeededGenerator(seed: settings.seed ^ settings.id.rawValue)
         self.persistedHardState = hardState
         self.resetElectionTimer()
     }
@@ -192,15 +194,9 @@ package struct RaftNode: Sendable {
 
     mutating func resetElectionTimer() {
         self.electionElapsed = 0
-        // SplitMix64: good enough to keep members from campaigning in step.
-        self.random &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = self.random
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        mixed ^= mixed >> 31
         // Half of the time is apart enough: members do not tick in step either, a trial ballot comes first, and is
         // repeated soon. So writes go on within one and a half times of it after a leader's death.
         let spread = UInt64(max(1, self.settings.electionTicks / 2))
-        self.electionTimeout = self.settings.electionTicks + Int(mixed % spread)
+        self.electionTimeout = self.settings.electionTicks + Int(self.random.next() % spread)
     }
 }

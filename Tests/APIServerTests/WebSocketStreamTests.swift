@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import NIOCore
 import Streams

@@ -1,3 +1,4 @@
+import Core
 import NIOCore
 import Testing
 
@@ -60,10 +61,10 @@ import Testing
     }
 
     @Test func base64IsReadWithAndWithoutPadding() {
-        #expect(Base64.encode([1]) == "AQ")
-        #expect(Base64.decode("AQ") == [1])
-        #expect(Base64.decode("AQ==") == [1])
-        #expect(Base64.decode("*") == nil)
-        #expect(Base64.decode("") == [])
+        #expect(Base64.encodeUnpadded([1]) == "AQ")
+        #expect(Base64.decodeUnpadded("AQ") == [1])
+        #expect(Base64.decodeUnpadded("AQ==") == [1])
+        #expect(Base64.decodeUnpadded("*") == nil)
+        #expect(Base64.decodeUnpadded("") == [])
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// What a JSON web token says before anybody has vouched for it: only to find who could.
@@ -7,19 +8,12 @@ enum TokenText {
 
     private static func part(_ index: Int, of token: String) -> JSONValue? {
         let parts = token.split(separator: ".", omittingEmptySubsequences: false)
-        guard parts.count == 3, let bytes = Self.decode(base64URL: parts[index]) else { return nil }
+        guard parts.count == 3, let bytes = Base64.decodeURL(parts[index]) else { return nil }
         return try? JSONParser.parse(bytes)
     }
 
     /// How it says that it is signed.
     static func algorithm(of token: String) -> String? { Self.part(0, of: token)?["alg"]?.string }
-
-    /// The bytes of a text in base64url without padding (RFC 4648 §5); nil when it is none.
-    static func decode(base64URL encoded: Substring) -> [UInt8]? {
-        var text = String(encoded).replacing("-", with: "+").replacing("_", with: "/")
-        while text.utf8.count % 4 != 0 { text += "=" }
-        return Base64.decode(text).bytes
-    }
 
     static func issuer(of token: String) -> String? { Self.claims(of: token)?["iss"]?.string }
 }

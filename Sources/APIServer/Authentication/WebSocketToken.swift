@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Transport
 
@@ -14,7 +15,7 @@ enum WebSocketToken {
         let tokens = protocols.filter { $0.hasPrefix(Self.prefix) }
         guard let encoded = tokens.first else { return nil }
         guard tokens.count == 1, protocols.count > 1,
-            let bytes = TokenText.decode(base64URL: encoded.dropFirst(Self.prefix.count)),
+            let bytes = Base64.decodeURL(encoded.dropFirst(Self.prefix.count)),
             let token = String(validating: bytes, as: UTF8.self)
         else { throw StatusError.unauthorized() }
         return token.isEmpty ? nil : token

@@ -1,4 +1,4 @@
-internal import Foundation
+internal import Core
 internal import KubernetesAPI
 
 /// Where a list goes on: the revision it shows, and the key to begin at, as Kubernetes writes them.
@@ -14,8 +14,7 @@ struct ContinueToken: Hashable {
 
     var text: String {
         let json: JSONValue = ["v": .string(Self.version), "rv": .integer(self.revision), "start": .string(self.start)]
-        return Data(json.encoded).base64EncodedString()
-            .replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
+        return Base64.encodeURL(json.encoded)
     }
 
     init(revision: Int64, start: String) {
@@ -25,9 +24,7 @@ struct ContinueToken: Hashable {
 
     /// - Throws: a bad request when the text is no token of ours.
     init(_ text: String) throws {
-        let plain = text.replacing("-", with: "+").replacing("_", with: "/")
-        let padded = plain + String(repeating: "=", count: (4 - plain.count % 4) % 4)
-        guard let data = Data(base64Encoded: padded), let json = try? JSONParser.parse(Array(data)),
+        guard let bytes = Base64.decodeURL(text[...]), let json = try? JSONParser.parse(bytes),
             json["v"]?.string == Self.version
         else { throw Self.invalid("it is not a token of this server") }
         guard let revision = json["rv"]?.integer, let start = json["start"]?.string else {

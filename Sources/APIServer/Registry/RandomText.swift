@@ -1,13 +1,5 @@
 /// Identifiers made of random numbers.
 enum RandomText {
-    /// The letters and digits of generated names: none that look alike, and no vowels to spell with.
-    private static let alphabet = Array("bcdfghjklmnpqrstvwxz2456789")
-
-    /// The five characters after a `generateName`.
-    static func nameSuffix(using generator: inout some RandomNumberGenerator) -> String {
-        String((0..<5).map { _ in Self.alphabet[Int(generator.next() % UInt64(Self.alphabet.count))] })
-    }
-
     /// A random UUID (RFC 9562 §5.4).
     static func uuid(using generator: inout some RandomNumberGenerator) -> String {
         let high = generator.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000

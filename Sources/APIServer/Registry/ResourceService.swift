@@ -84,7 +84,7 @@ final class ResourceService: Sendable {
 
     func makeNameSuffix() -> String {
         self.random.withLock { generator in
-            RandomText.nameSuffix(using: &generator)
+            GeneratedName.suffix(using: &generator)
         }
     }
 

@@ -1,9 +1,9 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
 /// Makes what a pod or a node is debugged with.
 struct DebugPods {
-    private static let alphabet = Array("bcdfghjklmnpqrstvwxz2456789")
     private static let readFile = "File"
 
     var options: DebugOptions
@@ -14,7 +14,8 @@ struct DebugPods {
     var terminal: any Terminal
 
     private func suffix() -> String {
-        String((0..<5).map { _ in Self.alphabet[Int.random(in: 0..<Self.alphabet.count)] })
+        var generator = SystemRandomNumberGenerator()
+        return GeneratedName.suffix(using: &generator)
     }
 
     /// The name of the new container, which is said where it is not given.

@@ -1,4 +1,5 @@
 internal import CEL
+internal import Core
 
 /// The values of custom resources in expressions, by their schemas.
 enum RuleValues {

@@ -1,3 +1,4 @@
+internal import Core
 package import Wire
 
 /// Writes the JSON of an object straight from its protobuf bytes, the same that `MessageJSONEncoder` writes of the

@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import Synchronization
 internal import Transport
@@ -110,7 +111,7 @@ final class GRPCServerCall: MessageSink {
                 trailers.append("grpc-message", GRPCPercentEncoding.encode(status.message))
             }
             if let details = status.details {
-                trailers.append("grpc-status-details-bin", Base64.encode(details))
+                trailers.append("grpc-status-details-bin", Base64.encodeUnpadded(details))
             }
         }
         for (key, value) in metadata {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Transport
 
 /// How a call ended when it did not end well. Thrown by handlers to send it and by clients that received it.
@@ -34,7 +35,7 @@ extension GRPCStatus {
         self.init(
             code,
             GRPCPercentEncoding.decode(trailers.first("grpc-message") ?? ""),
-            details: trailers.first("grpc-status-details-bin").flatMap(Base64.decode)
+            details: trailers.first("grpc-status-details-bin").flatMap(Base64.decodeUnpadded)
         )
     }
 }

@@ -1,4 +1,4 @@
-/// RFC 4648 §4 with padding: how JSON carries bytes.
+/// Base64 (RFC 4648): padded as JSON carries bytes, unpadded as gRPC does, and base64url.
 package enum Base64 {
     private static let alphabet = [UInt8](
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8
@@ -47,6 +47,33 @@ package enum Base64 {
             buffer = 0
         }
         return count % 4 == 0 ? (out, 0) : (nil, offset)
+    }
+
+    /// Base64 without padding, as gRPC writes binary metadata.
+    package static func encodeUnpadded(_ bytes: [UInt8]) -> String {
+        String(Self.encode(bytes).prefix { $0 != "=" })
+    }
+
+    /// Reads up to the padding, which may be missing; nil when that is no Base64.
+    package static func decodeUnpadded(_ text: String) -> [UInt8]? {
+        Self.decode(Self.padded(String(text.prefix { $0 != "=" }))).bytes
+    }
+
+    /// Base64url (RFC 4648 §5) without padding.
+    package static func encodeURL(_ bytes: [UInt8]) -> String { Self.urlSafe(Self.encode(bytes)) }
+
+    /// Rewrites Base64 as base64url without padding.
+    package static func urlSafe(_ text: String) -> String {
+        String(text.prefix { $0 != "=" }.map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 })
+    }
+
+    /// Reads base64url, with or without padding; nil when the text is none.
+    package static func decodeURL(_ text: Substring) -> [UInt8]? {
+        Self.decode(Self.padded(String(text.map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }))).bytes
+    }
+
+    private static func padded(_ text: String) -> String {
+        text + String(repeating: "=", count: (4 - text.utf8.count % 4) % 4)
     }
 
     private static func digit(_ byte: UInt8) -> UInt8? {
