@@ -155,8 +155,8 @@ let package = Package(
         library(
             "Runtime",
             [
-                "Core", "Wire", "Linux", "RPC", "Transport", "Streams", "Archives", subprocess, crypto, toml, nio,
-                nioPosix, logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "RPC", "Transport", "Streams", "Archives", subprocess, crypto,
+                toml, nio, nioPosix, logging,
             ]
         ),
         library("Shim", ["Core", "Wire", "Linux"]),
@@ -278,7 +278,10 @@ let package = Package(
         ),
         tests(
             "RuntimeTests",
-            ["Core", "Identity", "Runtime", "TestSupport", "Wire", "RPC", "Linux", "Transport", nio, nioPosix, logging]
+            [
+                "Core", "Identity", "KubernetesAPI", "Runtime", "TestSupport", "Wire", "RPC", "Linux", "Transport", nio,
+                nioPosix, logging,
+            ]
         ),
         tests("ShimTests", ["Core", "Shim", "TestSupport", "Wire", "Linux"]),
         tests("ProxyTests", ["Core", "Proxy", "TestSupport", "KubernetesAPI", "KubernetesClient", logging]),

@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 internal import Synchronization
 internal import Wire
@@ -54,7 +55,7 @@ final class RuntimeHandlers: Sendable {
         let outcome = try? Child(path: program, arguments: ["features"]).run(silenceMilliseconds: 5_000)
         guard let outcome, outcome.status == 0 else { return false }
         let features = try? JSONFile.decode(JSONValue.self, from: outcome.output, "features of \(program)")
-        return features?["mountOptions"]?.array.contains(.string("rro")) == true
+        return features?["mountOptions"]?.array?.contains(.string("rro")) == true
     }
 }
 

@@ -1,3 +1,4 @@
+import KubernetesAPI
 import Linux
 import Testing
 import Wire
@@ -86,7 +87,7 @@ import Wire
         #expect(Files.line(directory + "/calls") == "one ADD\ntwo ADD\ntwo DEL\none DEL")
         let second = try #require(try JSONFile.read(JSONValue.self, at: directory + "/two.ADD"))
         #expect(second["name"]?.string == "net")
-        #expect(second["prevResult"]?["ips"]?.array.count == 1)
+        #expect(second["prevResult"]?["ips"]?.array?.count == 1)
     }
 
     @Test func aFailureUndoesWhatWasDoneAndSaysWhy() throws {
@@ -130,7 +131,7 @@ import Wire
         }
         _ = try plugins.add(list, self.pod { $0.portMappings = [port] })
         let input = try #require(try JSONFile.read(JSONValue.self, at: directory + "/portmap.ADD"))
-        let mapping = try #require(input["runtimeConfig"]?["portMappings"]?.array.first)
+        let mapping = try #require(input["runtimeConfig"]?["portMappings"]?.array?.first)
         #expect(mapping["hostPort"] == .integer(80))
         #expect(input["capabilities"] == nil)
     }

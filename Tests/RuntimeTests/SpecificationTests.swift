@@ -1,3 +1,4 @@
+import KubernetesAPI
 import Linux
 import Testing
 import Wire
@@ -40,7 +41,7 @@ import Wire
     private func allowsSocket(_ family: Int64) -> Bool {
         let rules = SeccompProfile.usual(capabilities: [])["syscalls"]?.array ?? []
         return rules.contains { rule in
-            guard rule["names"]?.array.contains(.string("socket")) == true else { return false }
+            guard rule["names"]?.array?.contains(.string("socket")) == true else { return false }
             return (rule["args"]?.array ?? []).allSatisfy { condition in
                 guard case .integer(let value)? = condition["value"] else { return false }
                 return switch condition["op"]?.string {

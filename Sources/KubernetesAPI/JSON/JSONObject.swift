@@ -18,6 +18,11 @@ package struct JSONObject: Sendable {
         for (key, value) in members { self[key] = value }
     }
 
+    /// The members of a dictionary, sorted by key.
+    package init(byKey members: [String: JSONValue]) {
+        for (key, value) in members.sorted(by: { $0.key < $1.key }) { self[key] = value }
+    }
+
     package var keys: [String] { self.members.map(\.key) }
     package var count: Int { self.members.count }
     package var isEmpty: Bool { self.members.isEmpty }

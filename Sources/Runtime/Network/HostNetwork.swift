@@ -1,4 +1,5 @@
 internal import Crypto
+internal import KubernetesAPI
 internal import Linux
 
 /// What pods hang on in the host's network, as it is at this moment: links, the gateway's address, rules of host ports.

@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Wire
 
 /// What a pod asks of plugins that declare the capability for it (CNI conventions, "Dynamic Plugin specific fields").
@@ -10,17 +11,14 @@ enum NetworkCapabilities {
         result["bandwidth"] = try Self.bandwidth(config.annotations)
         if config.underlying.has(4) {
             let dns = config.dnsConfig
-            result["dns"] = .object(
-                ["servers": dns.servers, "searches": dns.searches, "options": dns.options].mapValues {
-                    .array($0.map { .string($0) })
-                }
-            )
+            let lists = ["servers": dns.servers, "searches": dns.searches, "options": dns.options]
+            result["dns"] = .object(JSONObject(byKey: lists.mapValues { .array($0.map { .string($0) }) }))
         }
         return result
     }
 
     private static func port(_ mapping: CRI.PortMapping) -> JSONValue {
-        var value: [String: JSONValue] = [
+        var value: JSONObject = [
             "hostPort": .integer(Int64(mapping.hostPort)),
             "containerPort": .integer(Int64(mapping.containerPort)),
             "protocol": .string(mapping.protocol == .udp ? "udp" : mapping.protocol == .sctp ? "sctp" : "tcp"),
@@ -33,7 +31,7 @@ enum NetworkCapabilities {
 
     /// Bits a second in and out; bursts are as good as unlimited.
     private static func bandwidth(_ annotations: [String: String]) throws -> JSONValue? {
-        var value: [String: JSONValue] = [:]
+        var value: JSONObject = [:]
         for direction in ["ingress", "egress"] {
             let name = "kubernetes.io/\(direction)-bandwidth"
             let rate = try annotations[name].map { text in
@@ -45,7 +43,8 @@ enum NetworkCapabilities {
             value[direction + "Rate"] = .integer(rate ?? 0)
             value[direction + "Burst"] = .integer(rate == nil ? 0 : Int64(UInt32.max))
         }
-        return value.values.allSatisfy { $0 == .integer(0) } ? nil : .object(value)
+        guard value.contains(where: { $0.value != .integer(0) }) else { return nil }
+        return .object(value)
     }
 
     /// A Kubernetes quantity such as `10M`.

@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 
 /// The CNI configurations of a host.

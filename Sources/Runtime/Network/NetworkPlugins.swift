@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 
 /// Runs CNI plugins: the chain of ADD in order, of DEL in reverse (CNI specification, sections 2 to 4).
@@ -110,13 +111,13 @@ struct NetworkPlugins: Sendable {
         _ pod: NetworkPod,
         previous: JSONValue?
     ) -> JSONValue {
-        var configuration = plugin
+        var configuration = plugin.object ?? [:]
         configuration["name"] = .string(list.name)
         configuration["cniVersion"] = .string(list.version)
         configuration["prevResult"] = previous
         let wanted = pod.capabilities.filter { plugin["capabilities"]?[$0.key]?.bool == true }
-        if !wanted.isEmpty { configuration["runtimeConfig"] = .object(wanted) }
+        if !wanted.isEmpty { configuration["runtimeConfig"] = .object(JSONObject(byKey: wanted)) }
         configuration["capabilities"] = nil
-        return configuration
+        return .object(configuration)
     }
 }

@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// What a network gave a pod.
 struct NetworkResult: Codable, Hashable, Sendable {
     /// Its addresses, the primary one first, without prefix lengths.

@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// The CNI configuration that `martlet up` writes where nothing else configures the pod network.
 package enum NetworkTemplate {
     /// The plugins that it names.

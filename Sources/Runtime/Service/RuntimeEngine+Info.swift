@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
@@ -57,15 +58,15 @@ extension RuntimeEngine {
         ])
     }
 
-    private static func info(_ members: [String: JSONValue]) throws -> [String: String] {
+    private static func info(_ members: JSONObject) throws -> [String: String] {
         ["info": String(decoding: try JSONFile.encode(JSONValue.object(members)), as: UTF8.self)]
     }
 }
 
 extension JSONValue {
     /// A message with the names of its declaration.
-    init(_ message: Message) {
-        var members: [String: JSONValue] = [:]
+    fileprivate init(_ message: Message) {
+        var members: JSONObject = [:]
         for entry in message.setFields {
             guard let field = message.schema.field(number: Int(entry.number)) else { continue }
             members[field.name] = JSONValue(entry.value)
@@ -73,18 +74,18 @@ extension JSONValue {
         self = .object(members)
     }
 
-    private init(_ value: Value) {
+    private init(_ value: Wire.Value) {
         self =
             switch value {
             case .bool(let value): .bool(value)
             case .int(let value): .integer(value)
             case .uint(let value): .integer(Int64(clamping: value))
-            case .double(let value): .number(value)
+            case .double(let value): .double(value)
             case .string(let value): .string(value)
             case .bytes(let value): .string(String(decoding: value, as: UTF8.self))
             case .message(let value): JSONValue(value)
             case .list(let values): .array(values.map { JSONValue($0) })
-            case .map(let values): .object(values.mapValues { JSONValue($0) })
+            case .map(let values): .object(JSONObject(byKey: values.mapValues { JSONValue($0) }))
             }
     }
 }

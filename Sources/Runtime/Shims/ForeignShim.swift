@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 internal import RPC
 internal import Wire

@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 internal import NIOCore
 internal import NIOPosix

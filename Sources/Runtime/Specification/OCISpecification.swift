@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// The configuration of a container for the OCI runtime (OCI runtime specification 1.0, config.json), as far as CRI
 /// needs.
 struct OCISpecification: Codable, Sendable {

@@ -1,3 +1,4 @@
+internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
@@ -86,7 +87,7 @@ enum SeccompProfile {
         _ arguments: [JSONValue] = [],
         errno: Int64? = nil
     ) -> JSONValue {
-        var rule: [String: JSONValue] = ["names": .array(names.map { .string($0) }), "action": .string(action)]
+        var rule: JSONObject = ["names": .array(names.map { .string($0) }), "action": .string(action)]
         if !arguments.isEmpty { rule["args"] = .array(arguments) }
         if let errno { rule["errnoRet"] = .integer(errno) }
         return .object(rule)
