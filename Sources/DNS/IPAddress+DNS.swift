@@ -1,6 +1,5 @@
 internal import Core
 internal import DNSMessages
-internal import KubernetesAPI
 internal import NIOCore
 
 /// An address as DNS speaks of it: as data, as a label, and as a name of its own.

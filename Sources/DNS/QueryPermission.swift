@@ -1,5 +1,4 @@
 internal import Core
-internal import KubernetesAPI
 internal import NIOCore
 internal import Synchronization
 

@@ -1,5 +1,4 @@
 internal import Core
-internal import KubernetesAPI
 
 /// A server that is asked for names of others.
 struct UpstreamServer: Hashable {

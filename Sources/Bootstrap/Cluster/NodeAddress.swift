@@ -1,6 +1,5 @@
 internal import Core
 internal import Glibc
-internal import KubernetesAPI
 
 /// Finds the machine's own name and address.
 package enum NodeAddress {

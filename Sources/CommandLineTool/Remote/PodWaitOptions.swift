@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import KubernetesAPI
 
 /// `--pod-running-timeout`.
 struct PodWaitOptions: ParsableArguments {

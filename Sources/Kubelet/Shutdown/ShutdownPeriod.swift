@@ -1,5 +1,4 @@
 internal import Core
-internal import KubernetesAPI
 
 /// How long pods of a priority, and of those above it up to the next period's, have when the node shuts down.
 package struct ShutdownPeriod: Hashable, Sendable {

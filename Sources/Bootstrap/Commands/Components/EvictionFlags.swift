@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Kubelet
-internal import KubernetesAPI
 
 /// The kubelet's flags for what it does when the node runs out of something.
 struct EvictionFlags: ParsableArguments {

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Kubelet
-internal import KubernetesAPI
 
 /// Who may ask the kubelet's server, by the flags of the kubelet.
 struct KubeletAccessFlags: ParsableArguments {

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Controllers
 internal import Core
-internal import KubernetesAPI
 
 /// The flags of kube-controller-manager for nodes that fall silent, and for pods that have ended.
 struct NodeLifecycleFlags: ParsableArguments {

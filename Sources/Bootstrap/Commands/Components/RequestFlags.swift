@@ -1,7 +1,6 @@
 internal import APIServer
 internal import ArgumentParser
 internal import Core
-internal import KubernetesAPI
 
 /// How many requests, for how long, and what is written down of them: the flags of kube-apiserver.
 struct RequestFlags: ParsableArguments {

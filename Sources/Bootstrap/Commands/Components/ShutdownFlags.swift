@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Kubelet
-internal import KubernetesAPI
 
 /// How long pods have when the machine shuts down, by the names of the kubelet's configuration.
 struct ShutdownFlags: ParsableArguments {

@@ -1,5 +1,4 @@
 import Core
-import KubernetesAPI
 import Testing
 
 /// What a client that speaks protobuf can send and one that speaks JSON cannot.
