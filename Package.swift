@@ -106,7 +106,7 @@ let package = Package(
         .target(name: "CLinux"),
         // Layer 1: values
         library("Core", [logging]),
-        library("CEL"),
+        library("CEL", ["Core"]),
         library("Wire", ["Core", "CMessages", "CProtobufC"]),
         library("KubernetesAPI", ["Core", "CEL", "Wire", yams]),
         // Layer 2: engines
@@ -155,8 +155,8 @@ let package = Package(
         library(
             "Runtime",
             [
-                "Core", "Wire", "Linux", "RPC", "Transport", "Streams", "Archives", subprocess, crypto, toml, nio,
-                nioPosix, logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "RPC", "Transport", "Streams", "Archives", subprocess, crypto,
+                toml, nio, nioPosix, logging,
             ]
         ),
         library("Shim", ["Core", "Wire", "Linux"]),
@@ -218,6 +218,7 @@ let package = Package(
             swiftSettings: strict
         ),
         tests("FuzzTests", ["Core", "Fuzzing"], resources: [.copy("Corpus")]),
+        tests("CoreTests", ["Core"]),
         tests("CELTests", ["CEL", "Core"]),
         tests("WireTests", ["Core", "Wire", "TestSupport"]),
         tests("KubernetesAPITests", ["CEL", "Core", "KubernetesAPI", "TestSupport", "Wire"]),
@@ -277,7 +278,10 @@ let package = Package(
         ),
         tests(
             "RuntimeTests",
-            ["Core", "Identity", "Runtime", "TestSupport", "Wire", "RPC", "Linux", "Transport", nio, nioPosix, logging]
+            [
+                "Core", "Identity", "KubernetesAPI", "Runtime", "TestSupport", "Wire", "RPC", "Linux", "Transport", nio,
+                nioPosix, logging,
+            ]
         ),
         tests("ShimTests", ["Core", "Shim", "TestSupport", "Wire", "Linux"]),
         tests("ProxyTests", ["Core", "Proxy", "TestSupport", "KubernetesAPI", "KubernetesClient", logging]),

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Core
 
 /// A server that is asked for names of others.
 struct UpstreamServer: Hashable {

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import KubernetesAPI
+internal import Core
 
 /// `--pod-running-timeout`.
 struct PodWaitOptions: ParsableArguments {

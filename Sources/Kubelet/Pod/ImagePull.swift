@@ -111,7 +111,7 @@ struct ImagePull: Hashable, Sendable {
         case .success(let image):
             self.state = .present(reference: image.reference)
             self.resetBackOff()
-            let took = GoDuration.text(image.duration)
+            let took = DurationText.rounded(image.duration)
             let text =
                 "Successfully pulled image \"\(container.image)\" in \(took) (\(took) including waiting). "
                 + "Image size: \(image.sizeBytes) bytes."

@@ -189,7 +189,7 @@ struct PodContainers: Sendable {
             return false
         }
         let id = "\(pod.metadata.name)_\(pod.metadata.namespace)(\(pod.metadata.uid))"
-        let delay = GoDuration.text(track.crashBackOff.current)
+        let delay = DurationText.rounded(track.crashBackOff.current)
         let text = "back-off \(delay) restarting failed container=\(name) pod=\(id)"
         self.tracks[name]?.problem = WaitingReason("CrashLoopBackOff", text)
         if track.announcedCrash != latest.id {

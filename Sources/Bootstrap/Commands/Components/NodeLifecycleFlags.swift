@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Controllers
-internal import KubernetesAPI
+internal import Core
 
 /// The flags of kube-controller-manager for nodes that fall silent, and for pods that have ended.
 struct NodeLifecycleFlags: ParsableArguments {
