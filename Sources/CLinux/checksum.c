@@ -14,6 +14,26 @@ static uint32_t portable_crc32c(uint32_t crc, const unsigned char *bytes, size_t
 }
 
 #if defined(__x86_64__)
+#include <wmmintrin.h>
+
+/* The instruction takes three cycles, and three can be under way: so three lanes of this size are summed side by side. */
+enum { LANE_BYTES = 256 };
+/* x^(8n - 33) modulo the polynomial, reflected, for the n bytes of one lane and of two. */
+static const uint32_t ONE_LANE = 0xB9E02B86u, TWO_LANES = 0xDD7E3B0Cu;
+
+static uint64_t word_at(const unsigned char *bytes) {
+    uint64_t word;
+    memcpy(&word, bytes, 8);
+    return word;
+}
+
+/* The sum as it would be after the zeros that `lanes` stands for. */
+__attribute__((target("sse4.2,pclmul")))
+static uint64_t shifted(uint64_t crc, uint32_t lanes) {
+    __m128i product = _mm_clmulepi64_si128(_mm_cvtsi64_si128((long long)crc), _mm_cvtsi64_si128(lanes), 0);
+    return __builtin_ia32_crc32di(0, (uint64_t)_mm_cvtsi128_si64(product));
+}
+
 __attribute__((target("sse4.2")))
 static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t count) {
     /* Stored values are seldom in the cache, and lie apart, where the processor does not read ahead by itself. */
@@ -21,10 +41,17 @@ static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t
         __builtin_prefetch(bytes + ahead);
     }
     uint64_t wide = crc;
+    for (; count >= 3 * LANE_BYTES && __builtin_cpu_supports("pclmul"); bytes += 3 * LANE_BYTES, count -= 3 * LANE_BYTES) {
+        uint64_t second = 0, third = 0;
+        for (const unsigned char *at = bytes; at < bytes + LANE_BYTES; at += 8) {
+            wide = __builtin_ia32_crc32di(wide, word_at(at));
+            second = __builtin_ia32_crc32di(second, word_at(at + LANE_BYTES));
+            third = __builtin_ia32_crc32di(third, word_at(at + 2 * LANE_BYTES));
+        }
+        wide = shifted(wide, TWO_LANES) ^ shifted(second, ONE_LANE) ^ third;
+    }
     for (; count >= 8; bytes += 8, count -= 8) {
-        uint64_t word;
-        memcpy(&word, bytes, 8);
-        wide = __builtin_ia32_crc32di(wide, word);
+        wide = __builtin_ia32_crc32di(wide, word_at(bytes));
     }
     crc = (uint32_t)wide;
     for (; count > 0; bytes++, count--) {
