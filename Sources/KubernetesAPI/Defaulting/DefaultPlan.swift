@@ -42,41 +42,12 @@ struct DefaultPlan: Sendable {
 
     private static func ownRules() -> [MessageSchema: DefaultPlan] {
         var plans: [MessageSchema: DefaultPlan] = [:]
-        var byName: [String: MessageSchema] = [:]
-        for schema in MessageSchema.all { byName[schema.name] = schema }
-        var logicalLines: [String] = []
-        for line in DefaultTable.text.split(separator: "\n") {
-            if line.hasPrefix(" "), let last = logicalLines.indices.last {
-                logicalLines[last] += line
-            } else {
-                logicalLines.append(String(line))
-            }
-        }
-        for line in logicalLines {
-            let words = line.split(separator: " ").map(String.init)
-            let name = words[0].hasPrefix("!") ? String(words[0].dropFirst()) : "k8s.io.api.\(words[0])"
-            guard let schema = byName[name] else { continue }
-            var plan = DefaultPlan()
-            for place in stride(from: 1, to: words.count - 1, by: 2) {
-                guard let field = schema.field(json: words[place]) else { continue }
-                plan.values.append((field.number, Self.value(words[place + 1], of: field)))
-            }
-            plans[schema] = plan
+        for row in DefaultTable().rows {
+            plans[row.schema] = DefaultPlan(values: row.setFields.map { (Int($0.number), $0.value) })
         }
         for (schema, function) in ConditionalDefaults.functions {
             plans[schema, default: DefaultPlan()].function = function
         }
         return plans
-    }
-
-    private static func value(_ word: String, of field: FieldSchema) -> Value {
-        let single: Value =
-            switch field.kind {
-            case .bool: .bool(word == "true")
-            case .int32, .int64: .int(Int64(word) ?? 0)
-            case .message(let schema): .message(Message(schema))
-            default: .string(word == "\"\"" ? "" : word)
-            }
-        return field.label == .repeated ? .list([single]) : single
     }
 }

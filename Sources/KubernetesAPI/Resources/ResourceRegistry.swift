@@ -12,16 +12,14 @@ package struct ResourceRegistry: Sendable {
     /// What Kubernetes 1.32 serves by default.
     package static let builtIn = Self.builtIn(with: FeatureGates())
 
-    private static let table = ResourceTableReader(ResourceTable.text)
-
     /// What Kubernetes 1.32 serves where these features are on.
     package static func builtIn(with gates: FeatureGates) -> ResourceRegistry {
-        let resources = self.table.resources.map { resource in
+        let resources = ResourceTable.builtIn.resources.map { resource in
             var resource = resource
             resource.subresources.removeAll { part in part.feature.map { !gates.has($0) } ?? false }
             return resource
         }
-        return ResourceRegistry(resources: resources, groups: self.table.groups)
+        return ResourceRegistry(resources: resources, groups: ResourceTable.builtIn.groups)
     }
 
     private static let schemas: [GroupVersionKind: MessageSchema] = {
@@ -92,16 +90,17 @@ package struct ResourceRegistry: Sendable {
     }
 }
 
+extension MessageSchema {
+    /// The group, version and kind that its `.proto` declares.
+    var declaredKind: GroupVersionKind {
+        GroupVersionKind(group: self.group ?? "", version: self.version ?? "", kind: self.shortName)
+    }
+}
+
 extension TypedMessage {
     /// The name of the kind.
     /// - Precondition: the type is a kind, not a part of one.
-    package static var groupVersionKind: GroupVersionKind {
-        GroupVersionKind(
-            group: Self.schema.group ?? "",
-            version: Self.schema.version ?? "",
-            kind: Self.schema.shortName
-        )
-    }
+    package static var groupVersionKind: GroupVersionKind { Self.schema.declaredKind }
 
     /// The resource of the kind as served by default; nil where it is none.
     package static var resourceDefinition: ResourceDefinition? {

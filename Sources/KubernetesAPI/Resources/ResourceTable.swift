@@ -1,160 +1,207 @@
-/// The served resources of Kubernetes 1.32, and metrics-server's, as text that `ResourceTableReader` reads once.
+internal import Wire
+
+/// The builder of the built-in resources, which are declared in `ResourceTable+BuiltIn.swift`.
 ///
-/// `[group/version …]` begins a version of a group; a resource is `plural Kind scope words…`, continued by deeper
-/// lines; `+` adds a subresource to the resource above it. What is left out is the common case: all verbs, the
-/// singular is the kind in lower case, keys under `/registry/<plural>`, no generation.
-enum ResourceTable {
-    static let text = """
-        [v1 preferred=yes priority=18000/1]
-        bindings Binding ns verbs=create
-        componentstatuses ComponentStatus cluster verbs=get,list short=cs
-        configmaps ConfigMap ns short=cm hash=qFsyl6wFWjQ=
-        endpoints Endpoints ns short=ep hash=fWeeMqaN/OA= prefix=services/endpoints upsert
-        events Event ns short=ev hash=r2yiGXH7wu8= upsert propagation=Unsupported
-        limitranges LimitRange ns short=limits hash=EBKMFVe6cwo= upsert
-        namespaces Namespace cluster verbs=create,delete,get,list,patch,update,watch short=ns hash=Q3oi5N2YM8M=
-            keep=status keep/status=spec keep/finalize=status
-          + finalize verbs=update
-          + status
-        nodes Node cluster short=no hash=XwShjMxG9Fs= prefix=minions keep=status keep/status=spec
-            reported
-          + proxy verbs=create,delete,get,patch,update kind=v1:NodeProxyOptions
-          + status
-        persistentvolumeclaims PersistentVolumeClaim ns short=pvc hash=QWTyNDq0dC4= keep=status keep/status=spec
-          + status
-        persistentvolumes PersistentVolume cluster short=pv hash=HN/zwEC+JgM= keep=status keep/status=spec
-          + status
-        pods Pod ns short=po in=all hash=xPOwRZ+Yhw8= keep=status
-            keep/status=spec,metadata.deletionTimestamp,metadata.ownerReferences graceful
-          + attach verbs=create,get kind=v1:PodAttachOptions
-          + binding verbs=create kind=v1:Binding
-          + ephemeralcontainers
-          + eviction verbs=create kind=policy/v1:Eviction
-          + exec verbs=create,get kind=v1:PodExecOptions
-          + log verbs=get
-          + portforward verbs=create,get kind=v1:PodPortForwardOptions
-          + proxy verbs=create,delete,get,patch,update kind=v1:PodProxyOptions
-          + resize feature=InPlacePodVerticalScaling
-          + status
-        podtemplates PodTemplate ns hash=LIXB2x4IFpk= generation bump=template
-        replicationcontrollers ReplicationController ns short=rc in=all hash=Jond2If31h0= prefix=controllers
-            generation bump=spec keep=status keep/status=spec propagation=Orphan
-          + scale kind=autoscaling/v1:Scale
-          + status
-        resourcequotas ResourceQuota ns short=quota hash=8uhSgffRX6w= keep=status keep/status=spec
-          + status
-        secrets Secret ns hash=S6u1pOWzb84=
-        serviceaccounts ServiceAccount ns short=sa hash=pbx9ZvyFpBE=
-          + token verbs=create kind=authentication.k8s.io/v1:TokenRequest
-        services Service ns short=svc in=all hash=0/CO1lhkEBI= prefix=services/specs upsert keep=status
-            keep/status=spec
-          + proxy verbs=create,delete,get,patch,update kind=v1:ServiceProxyOptions
-          + status
-        [admissionregistration.k8s.io/v1 preferred=yes priority=16700/15]
-        mutatingwebhookconfigurations MutatingWebhookConfiguration cluster in=api-extensions hash=Sqi0GUgDaX0=
-            conditional generation bump=webhooks
-        validatingadmissionpolicies ValidatingAdmissionPolicy cluster in=api-extensions hash=6OxvlMmQ6is=
-            conditional generation bump=spec keep=status keep/status=spec,metadata
-          + status
-        validatingadmissionpolicybindings ValidatingAdmissionPolicyBinding cluster in=api-extensions
-            hash=v9715VZqakg= conditional generation bump=spec
-        validatingwebhookconfigurations ValidatingWebhookConfiguration cluster in=api-extensions
-            hash=B0wHjQmsGNk= conditional generation bump=webhooks
-        [apiextensions.k8s.io/v1 preferred=yes priority=16700/15]
-        customresourcedefinitions CustomResourceDefinition cluster short=crd,crds in=api-extensions
-            hash=jfWCUB31mvA= prefix=apiextensions.k8s.io/customresourcedefinitions
-            json conditional generation bump=spec keep=status
-            keep/status=metadata,spec
-          + status
-        [apiregistration.k8s.io/v1 preferred=yes priority=17900/15]
-        apiservices APIService cluster in=api-extensions hash=InPBPD7+PqM=
-            prefix=apiregistration.k8s.io/apiservices json conditional keep=status keep/status=metadata,spec
-          + status
-        [apps/v1 preferred=yes priority=17800/15]
-        controllerrevisions ControllerRevision ns hash=85nkx63pcBU=
-        daemonsets DaemonSet ns short=ds in=all hash=dd7pWHUlMKQ= generation bump=spec keep=status
-            keep/status=spec
-          + status
-        deployments Deployment ns short=deploy in=all hash=8aSe+NMegvE= generation bump=spec,metadata.annotations
-            keep=status keep/status=spec,metadata.labels
-          + scale kind=autoscaling/v1:Scale
-          + status
-        replicasets ReplicaSet ns short=rs in=all hash=P1RzHs8/mWQ= generation bump=spec keep=status
-            keep/status=spec
-          + scale kind=autoscaling/v1:Scale
-          + status
-        statefulsets StatefulSet ns short=sts in=all hash=H+vl74LkKdo= generation bump=spec keep=status
-            keep/status=spec
-          + scale kind=autoscaling/v1:Scale
-          + status
-        [authentication.k8s.io/v1 preferred=yes priority=17700/15]
-        selfsubjectreviews SelfSubjectReview cluster verbs=create
-        tokenreviews TokenReview cluster verbs=create
-        [authorization.k8s.io/v1 preferred=yes priority=17600/15]
-        localsubjectaccessreviews LocalSubjectAccessReview ns verbs=create
-        selfsubjectaccessreviews SelfSubjectAccessReview cluster verbs=create
-        selfsubjectrulesreviews SelfSubjectRulesReview cluster verbs=create
-        subjectaccessreviews SubjectAccessReview cluster verbs=create
-        [autoscaling/v1 preferred=no priority=17500/15]
-        horizontalpodautoscalers HorizontalPodAutoscaler ns short=hpa in=all hash=qwQve8ut294=
-            stored=autoscaling/v2 keep=status keep/status=spec
-          + status
-        [autoscaling/v2 preferred=yes priority=17500/30]
-        horizontalpodautoscalers HorizontalPodAutoscaler ns short=hpa in=all hash=qwQve8ut294= keep=status
-            keep/status=spec
-          + status
-        [batch/v1 preferred=yes priority=17400/15]
-        cronjobs CronJob ns short=cj in=all hash=sd5LIXh4Fjs= generation bump=spec keep=status keep/status=spec
-          + status
-        jobs Job ns in=all hash=mudhfqk/qZY= generation bump=spec keep=status keep/status=spec propagation=Orphan
-          + status
-        [certificates.k8s.io/v1 preferred=yes priority=17300/15]
-        certificatesigningrequests CertificateSigningRequest cluster short=csr hash=95fRKMXA+00= keep=spec,status
-            keep/status=spec keep/approval=spec,status.certificate
-          + approval
-          + status
-        [coordination.k8s.io/v1 preferred=yes priority=16500/15]
-        leases Lease ns hash=gqkMMb/YqFM= upsert conditional
-        [discovery.k8s.io/v1 preferred=yes priority=16200/15]
-        endpointslices EndpointSlice ns hash=qgS0xkrxYAI= generation bump=*,metadata.labels
-        [events.k8s.io/v1 preferred=yes priority=17750/15]
-        events Event ns short=ev hash=r2yiGXH7wu8= stored=v1 upsert propagation=Unsupported
-        [flowcontrol.apiserver.k8s.io/v1 preferred=yes priority=16100/21]
-        flowschemas FlowSchema cluster hash=GJVAJZSZBIw= generation bump=spec keep=status
-            keep/status=metadata,spec
-          + status
-        prioritylevelconfigurations PriorityLevelConfiguration cluster hash=Kir5PVfvNeI= generation bump=spec
-            keep=status keep/status=spec,metadata
-          + status
-        [metrics.k8s.io/v1beta1 preferred=yes priority=100/100]
-        nodes NodeMetrics cluster singular= verbs=get,list
-        pods PodMetrics ns singular= verbs=get,list
-        [networking.k8s.io/v1 preferred=yes priority=17200/15]
-        ingressclasses IngressClass cluster hash=l/iqIbDgFyQ= generation bump=spec
-        ingresses Ingress ns short=ing hash=39NQlfNR+bo= prefix=ingress generation bump=spec keep=status
-            keep/status=spec
-          + status
-        networkpolicies NetworkPolicy ns short=netpol hash=YpfwF18m1G8= generation bump=spec
-        [node.k8s.io/v1 preferred=yes priority=16300/15]
-        runtimeclasses RuntimeClass cluster hash=WQTu1GL3T2Q= upsert conditional
-        [policy/v1 preferred=yes priority=17100/15]
-        poddisruptionbudgets PodDisruptionBudget ns short=pdb hash=EVWiDmWqyJw= conditional generation bump=spec
-            keep=status keep/status=spec
-          + status
-        [rbac.authorization.k8s.io/v1 preferred=yes priority=17000/15]
-        clusterrolebindings ClusterRoleBinding cluster hash=48tpQ8gZHFc= upsert
-        clusterroles ClusterRole cluster hash=bYE5ZWDrJ44= upsert
-        rolebindings RoleBinding ns hash=eGsCzGH6b1g= upsert
-        roles Role ns hash=7FuwZcIIItM= upsert
-        [scheduling.k8s.io/v1 preferred=yes priority=16600/15]
-        priorityclasses PriorityClass cluster short=pc hash=1QwjyaZjj3Y= generation
-        [storage.k8s.io/v1 preferred=yes priority=16800/15]
-        csidrivers CSIDriver cluster hash=hL6j/rwBV5w= conditional bump=spec
-        csinodes CSINode cluster hash=Pe62DkZtjuo= conditional
-        csistoragecapacities CSIStorageCapacity ns hash=xeVl+2Ly1kE= conditional
-        storageclasses StorageClass cluster short=sc hash=K+m6uJwbjGY=
-        volumeattachments VolumeAttachment cluster hash=tJx/ezt6UDU= conditional keep=status
-            keep/status=metadata,spec
-          + status
-        """
+/// The declarations run once, so nothing is inlined into them: that would only cost build time and code size.
+final class ResourceTable {
+    private(set) var groups: [APIGroupDefinition] = []
+    private(set) var entries: [Entry] = []
+
+    /// Declares a version of an API group.
+    @inline(never)
+    func group(_ name: String, version: String, priority: Int32, versionPriority: Int32 = 15, isPreferred: Bool = true)
+    {
+        self.groups.append(
+            APIGroupDefinition(
+                group: name,
+                version: version,
+                isPreferred: isPreferred,
+                groupPriorityMinimum: priority,
+                versionPriority: versionPriority
+            )
+        )
+    }
+
+    /// Declares a namespaced resource in the group and version of its kind.
+    func namespaced(_ plural: String, _ kind: MessageSchema) -> Entry {
+        self.add(plural, of: kind, isNamespaced: true)
+    }
+
+    /// Declares a cluster-scoped resource in the group and version of its kind.
+    func clusterScoped(_ plural: String, _ kind: MessageSchema) -> Entry {
+        self.add(plural, of: kind, isNamespaced: false)
+    }
+
+    @inline(never)
+    private func add(_ plural: String, of schema: MessageSchema, isNamespaced: Bool) -> Entry {
+        let kind = schema.declaredKind
+        let list = GroupVersionKind(group: kind.group, version: kind.version, kind: kind.kind + "List")
+        let definition = ResourceDefinition(
+            group: kind.group,
+            version: kind.version,
+            kind: kind.kind,
+            listKind: list.kind,
+            plural: plural,
+            singular: kind.kind.lowercased(),
+            shortNames: [],
+            categories: [],
+            isNamespaced: isNamespaced,
+            verbs: Verb.allCases,
+            subresources: [],
+            storagePrefix: nil,
+            storageVersion: kind.apiVersion,
+            storageVersionHash: "",
+            isStoredAsJSON: false,
+            strategy: ResourceStrategy(),
+            schema: schema,
+            listSchema: ResourceRegistry.schema(of: list)
+        )
+        let entry = Entry(definition)
+        self.entries.append(entry)
+        return entry
+    }
+}
+
+extension ResourceTable {
+    /// A resource's registration. It starts with all verbs, and without storage, generation or subresources.
+    ///
+    /// Field paths are JSON names parted by dots; `DeclaredPathTests` holds them against the schema.
+    final class Entry {
+        private(set) var definition: ResourceDefinition
+
+        fileprivate init(_ definition: ResourceDefinition) {
+            self.definition = definition
+        }
+
+        /// The short names: `deploy`.
+        @discardableResult @inline(never)
+        func shortNames(_ names: String...) -> Entry {
+            self.definition.shortNames = names
+            return self
+        }
+
+        /// The categories: `all`.
+        @discardableResult @inline(never)
+        func categories(_ names: String...) -> Entry {
+            self.definition.categories = names
+            return self
+        }
+
+        /// Discovery gives no singular name, in place of the kind in lower case.
+        @discardableResult @inline(never)
+        func withoutSingularName() -> Entry {
+            self.definition.singular = ""
+            return self
+        }
+
+        /// The verbs, where not all are served.
+        @discardableResult @inline(never)
+        func verbs(_ verbs: Verb...) -> Entry {
+            self.definition.verbs = verbs
+            if !verbs.contains(.list) {
+                self.definition.listKind = ""
+                self.definition.listSchema = nil
+            }
+            return self
+        }
+
+        /// Storage under `/registry/<prefix>`, by default the plural.
+        /// - Parameters:
+        ///   - hash: the `storageVersionHash` of discovery.
+        ///   - kind: the kind in its storage version, where that is not the served one.
+        @discardableResult @inline(never)
+        func stored(hash: String, prefix: String? = nil, as kind: MessageSchema? = nil, isJSON: Bool = false) -> Entry {
+            self.definition.storageVersionHash = hash
+            self.definition.storagePrefix = "/registry/" + (prefix ?? self.definition.plural)
+            if let kind { self.definition.storageVersion = kind.declaredKind.apiVersion }
+            self.definition.isStoredAsJSON = isJSON
+            return self
+        }
+
+        /// An update of an absent object creates it.
+        @discardableResult @inline(never)
+        func createsOnUpdate() -> Entry {
+            self.definition.strategy.allowsCreateOnUpdate = true
+            return self
+        }
+
+        /// Unconditional updates are refused.
+        @discardableResult @inline(never)
+        func requiresResourceVersion() -> Entry {
+            self.definition.strategy.allowsUnconditionalUpdate = false
+            return self
+        }
+
+        /// Deletion leaves a grace period.
+        @discardableResult @inline(never)
+        func deletesGracefully() -> Entry {
+            self.definition.strategy.isDeletedGracefully = true
+            return self
+        }
+
+        /// A create does not clear the status.
+        @discardableResult @inline(never)
+        func keepsFirstStatus() -> Entry {
+            self.definition.strategy.keepsFirstStatus = true
+            return self
+        }
+
+        /// The propagation policy of a delete that names none; nil where propagation is not supported.
+        @discardableResult @inline(never)
+        func defaultPropagation(_ policy: PropagationPolicy?) -> Entry {
+            self.definition.strategy.defaultPropagation = policy
+            return self
+        }
+
+        /// `metadata.generation`, and the paths whose change adds one to it; `*` is any field outside `metadata`.
+        @discardableResult @inline(never)
+        func generation(initial: Int64? = 1, bumpedBy paths: String...) -> Entry {
+            self.definition.strategy.initialGeneration = initial
+            self.definition.strategy.generationPaths = paths
+            return self
+        }
+
+        /// The reset fields of the resource itself: paths that an update keeps from the stored object.
+        @discardableResult @inline(never)
+        func resets(_ paths: String...) -> Entry {
+            self.definition.strategy.resetPaths["", default: []] += paths
+            return self
+        }
+
+        /// The `status` subresource with its reset fields. Writes of the resource itself then reset `status`.
+        @discardableResult @inline(never)
+        func status(resetting paths: String...) -> Entry {
+            self.resets("status")
+            return self.subresource("status", resetting: paths)
+        }
+
+        /// The `scale` subresource.
+        @discardableResult @inline(never)
+        func scale() -> Entry {
+            self.subresource("scale", kind: AutoscalingV1.Scale.schema)
+        }
+
+        /// The `proxy` subresource.
+        @discardableResult @inline(never)
+        func proxy(options: MessageSchema) -> Entry {
+            self.subresource("proxy", kind: options, verbs: [.create, .delete, .get, .patch, .update])
+        }
+
+        /// A subresource, by default of the resource's own kind.
+        @discardableResult @inline(never)
+        func subresource(
+            _ name: String,
+            kind: MessageSchema? = nil,
+            verbs: [Verb] = [.get, .patch, .update],
+            resetting paths: [String]? = nil,
+            feature: Feature? = nil
+        ) -> Entry {
+            let kind = (kind ?? self.definition.schema).declaredKind
+            self.definition.subresources.append(
+                SubresourceDefinition(name: name, kind: kind, verbs: verbs, feature: feature)
+            )
+            self.definition.strategy.resetPaths[name] = paths
+            return self
+        }
+    }
 }

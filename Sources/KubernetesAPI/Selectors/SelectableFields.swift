@@ -2,29 +2,42 @@ internal import Wire
 
 /// The fields that queries may name, by kind; every kind has `metadata.name`, namespaced ones `metadata.namespace`.
 enum SelectableFields {
-    /// By `Kind.group`; a field whose value stands elsewhere is `name=path`.
-    private static let fields: [String: [String]] = [
-        "Event": [
+    /// A field label, and the path of its value where that is another.
+    struct Field: ExpressibleByStringLiteral {
+        var label: String
+        var path: String
+
+        init(stringLiteral label: String) { self.init(label, path: label) }
+
+        init(_ label: String, path: String) {
+            self.label = label
+            self.path = path
+        }
+    }
+
+    /// By message type; `DeclaredPathTests` holds the paths against the schema.
+    static let fields: [MessageSchema: [Field]] = [
+        CoreV1.Event.schema: [
             "involvedObject.apiVersion", "involvedObject.fieldPath", "involvedObject.kind", "involvedObject.name",
             "involvedObject.namespace", "involvedObject.resourceVersion", "involvedObject.uid", "reason",
-            "reportingComponent", "source=source.component", "type",
+            "reportingComponent", Field("source", path: "source.component"), "type",
         ],
-        "Event.events.k8s.io": [
+        EventsV1.Event.schema: [
             "regarding.apiVersion", "regarding.fieldPath", "regarding.kind", "regarding.name", "regarding.namespace",
             "regarding.resourceVersion", "regarding.uid", "reason", "reportingController", "type",
         ],
-        "Namespace": ["status.phase"],
-        "Node": ["spec.unschedulable"],
-        "Pod": [
-            "spec.host=spec.nodeName", "spec.hostNetwork", "spec.nodeName", "spec.restartPolicy",
+        CoreV1.Namespace.schema: ["status.phase"],
+        CoreV1.Node.schema: ["spec.unschedulable"],
+        CoreV1.Pod.schema: [
+            Field("spec.host", path: "spec.nodeName"), "spec.hostNetwork", "spec.nodeName", "spec.restartPolicy",
             "spec.schedulerName", "spec.serviceAccountName", "status.nominatedNodeName", "status.phase",
             "status.podIP", "status.podIPs",
         ],
-        "ReplicationController": ["status.replicas"],
-        "Secret": ["type"],
-        "Service": ["spec.clusterIP", "spec.type"],
-        "Job.batch": ["status.successful=status.succeeded"],
-        "CertificateSigningRequest.certificates.k8s.io": ["spec.signerName"],
+        CoreV1.ReplicationController.schema: ["status.replicas"],
+        CoreV1.Secret.schema: ["type"],
+        CoreV1.Service.schema: ["spec.clusterIP", "spec.type"],
+        BatchV1.Job.schema: [Field("status.successful", path: "status.succeeded")],
+        CertificatesV1.CertificateSigningRequest.schema: ["spec.signerName"],
     ]
 
     /// Where in an object the value of a query's field stands.
@@ -36,11 +49,8 @@ enum SelectableFields {
             }
             return field
         }
-        let own = Self.fields[resource.groupKind.description]
-        for entry in own ?? [] {
-            let parts = entry.split(separator: "=").map(String.init)
-            if parts[0] == field { return parts[parts.count - 1] }
-        }
+        let own = Self.fields[resource.schema]
+        if let found = own?.first(where: { $0.label == field }) { return found.path }
         guard own != nil else {
             let known = #"only "metadata.name", "metadata.namespace""#
             throw SelectorError(.unsupportedField, "\"\(field)\" is not a known field selector: \(known)")

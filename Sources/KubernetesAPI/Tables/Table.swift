@@ -22,7 +22,7 @@ package struct Table: Sendable {
     ///   - custom: what the definition of a custom resource says; nil of built-in kinds.
     ///   - now: what ages are told by.
     package init(of schema: MessageSchema, custom: CustomKind? = nil, include: Include = .metadata, now: Instant) {
-        self.columns = custom?.tableColumns ?? TableColumns.columns(of: schema)
+        self.columns = custom?.tableColumns ?? TableRows.columns(of: schema)
         self.custom = custom
         self.include = include
         self.now = now

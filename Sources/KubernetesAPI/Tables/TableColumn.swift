@@ -28,3 +28,28 @@ package struct TableColumn: Hashable, Sendable {
 
     static let nameDescription = "The object's name, unique among its kind in its namespace."
 }
+
+extension TableColumn: ExpressibleByStringLiteral {
+    /// A string column with this heading.
+    package init(stringLiteral name: String) { self.init(name: name, type: "string") }
+
+    /// A column of the format `name`.
+    static func objectName(_ name: String = "Name", isWide: Bool = false) -> TableColumn {
+        TableColumn(
+            name: name,
+            type: "string",
+            format: "name",
+            description: Self.nameDescription,
+            priority: isWide ? 1 : 0
+        )
+    }
+
+    /// A string column that only `-o wide` shows.
+    static func wide(_ name: String) -> TableColumn { TableColumn(name: name, type: "string", priority: 1) }
+
+    static func integer(_ name: String) -> TableColumn { TableColumn(name: name, type: "integer") }
+    static func boolean(_ name: String) -> TableColumn { TableColumn(name: name, type: "boolean") }
+    static func date(_ name: String) -> TableColumn { TableColumn(name: name, type: "date") }
+    static func quantity(_ name: String) -> TableColumn { TableColumn(name: name, type: "string", format: "quantity") }
+    static func duration(_ name: String) -> TableColumn { TableColumn(name: name, type: "string", format: "duration") }
+}

@@ -2,19 +2,27 @@ internal import Wire
 
 extension TableRows {
     static func addAccess(_ rows: inout Registration) {
-        rows.add(RBACV1.RoleBinding.self) { binding, name, age, _ in
+        let bindingColumns: [TableColumn] = [
+            .objectName(), "Role", "Age", .wide("Users"), .wide("Groups"), .wide("ServiceAccounts"),
+        ]
+        rows.add(RBACV1.RoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
             Self.binding(name, age, binding.roleRef, binding.subjects)
         }
-        rows.add(RBACV1.ClusterRoleBinding.self) { binding, name, age, _ in
+        rows.add(RBACV1.ClusterRoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
             Self.binding(name, age, binding.roleRef, binding.subjects)
         }
-        rows.add(CertificatesV1.CertificateSigningRequest.self) { request, name, age, _ in
+        rows.add(
+            CertificatesV1.CertificateSigningRequest.self,
+            columns: [.objectName(), "Age", "SignerName", "Requestor", "RequestedDuration", "Condition"]
+        ) { request, name, age, _ in
             let duration = request.spec.expirationSeconds.map { HumanDuration.text(.seconds(Int64($0))) }
             return [
                 name, age, .string(CellText.orNone(request.spec.signerName)), .string(request.spec.username),
                 .string(CellText.orNone(duration)), .string(Self.condition(of: request)),
             ]
         }
+        rows.addNameAndCreation(RBACV1.ClusterRole.self)
+        rows.addNameAndCreation(RBACV1.Role.self)
     }
 
     private static func binding(

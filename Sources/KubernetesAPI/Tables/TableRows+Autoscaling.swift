@@ -2,7 +2,8 @@ internal import Wire
 
 extension TableRows {
     static func addAutoscaling(_ rows: inout Registration) {
-        rows.add(AutoscalingV2.HorizontalPodAutoscaler.self) { autoscaler, name, age, _ in
+        let columns: [TableColumn] = [.objectName(), "Reference", "Targets", "MinPods", "MaxPods", "Replicas", "Age"]
+        rows.add(AutoscalingV2.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age, _ in
             let spec = autoscaler.spec
             let current = autoscaler.status.currentMetrics
             let metrics = spec.metrics.enumerated().map { index, metric in
@@ -17,7 +18,7 @@ extension TableRows {
                 age
             )
         }
-        rows.add(AutoscalingV1.HorizontalPodAutoscaler.self) { autoscaler, name, age, _ in
+        rows.add(AutoscalingV1.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age, _ in
             let spec = autoscaler.spec
             let current = autoscaler.status.currentCPUUtilizationPercentage.map { "\($0)%" } ?? CellText.unknown
             return Self.cells(

@@ -3,7 +3,13 @@ internal import Wire
 
 extension TableRows {
     static func addBatch(_ rows: inout Registration) {
-        rows.add(BatchV1.Job.self) { job, name, age, now in
+        rows.add(
+            BatchV1.Job.self,
+            columns: [
+                .objectName(), "Status", "Completions", "Duration", "Age", .wide("Containers"), .wide("Images"),
+                .wide("Selector"),
+            ]
+        ) { job, name, age, now in
             let containers = job.spec.template.spec.containers
             return [
                 name, .string(Self.status(of: job)), .string(Self.completions(of: job)),
@@ -11,7 +17,13 @@ extension TableRows {
                 .string(CellText.selector(job.spec.selector)),
             ]
         }
-        rows.add(BatchV1.CronJob.self) { job, name, age, now in
+        rows.add(
+            BatchV1.CronJob.self,
+            columns: [
+                .objectName(), "Schedule", "Timezone", .boolean("Suspend"), .integer("Active"), "Last Schedule", "Age",
+                .wide("Containers"), .wide("Images"), .wide("Selector"),
+            ]
+        ) { job, name, age, now in
             let template = job.spec.jobTemplate.spec
             let containers = template.template.spec.containers
             let last = job.status.lastScheduleTime.map { HumanDuration.age(of: $0, at: now) }

@@ -3,7 +3,11 @@ internal import Wire
 
 extension TableRows {
     static func addEvents(_ rows: inout Registration) {
-        rows.add(CoreV1.Event.self) { event, name, _, now in
+        let columns: [TableColumn] = [
+            "Last Seen", "Type", "Reason", "Object", .wide("Subobject"), .wide("Source"), "Message",
+            .wide("First Seen"), .wide("Count"), .objectName(isWide: true),
+        ]
+        rows.add(CoreV1.Event.self, columns: columns) { event, name, _, now in
             var first = HumanDuration.age(of: event.firstTimestamp, at: now)
             if event.firstTimestamp.isUnset { first = HumanDuration.age(of: event.eventTime, at: now) }
             var last = HumanDuration.age(of: event.lastTimestamp, at: now)
@@ -28,7 +32,7 @@ extension TableRows {
                 name: name
             )
         }
-        rows.add(EventsV1.Event.self) { event, name, _, now in
+        rows.add(EventsV1.Event.self, columns: columns) { event, name, _, now in
             var first = HumanDuration.age(of: event.deprecatedFirstTimestamp, at: now)
             if event.deprecatedFirstTimestamp.isUnset { first = HumanDuration.age(of: event.eventTime, at: now) }
             var last = HumanDuration.age(of: event.deprecatedLastTimestamp, at: now)

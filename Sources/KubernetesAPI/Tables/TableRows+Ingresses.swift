@@ -2,7 +2,10 @@ internal import Wire
 
 extension TableRows {
     static func addIngresses(_ rows: inout Registration) {
-        rows.add(NetworkingV1.Ingress.self) { ingress, name, age, _ in
+        rows.add(
+            NetworkingV1.Ingress.self,
+            columns: [.objectName(), "Class", "Hosts", "Address", "Ports", "Age"]
+        ) { ingress, name, age, _ in
             let balancers = ingress.status.loadBalancer.ingress.map { (ip: $0.ip, hostname: $0.hostname) }
             let legacyClass = ingress.metadata.annotations["kubernetes.io/ingress.class"]
             return [
@@ -12,14 +15,20 @@ extension TableRows {
                 .string(ingress.spec.tls.isEmpty ? "80" : "80, 443"), age,
             ]
         }
-        rows.add(NetworkingV1.IngressClass.self) { ingressClass, name, age, _ in
+        rows.add(
+            NetworkingV1.IngressClass.self,
+            columns: [.objectName(), "Controller", "Parameters", "Age"]
+        ) { ingressClass, name, age, _ in
             let parameters = ingressClass.spec.parameters.map { parameters in
                 let kind = parameters.apiGroup.map { "\(parameters.kind).\($0)" } ?? parameters.kind
                 return "\(kind)/\(parameters.name)"
             }
             return [name, .string(ingressClass.spec.controller), .string(CellText.orNone(parameters)), age]
         }
-        rows.add(NetworkingV1.NetworkPolicy.self) { policy, name, age, _ in
+        rows.add(
+            NetworkingV1.NetworkPolicy.self,
+            columns: [.objectName(), "Pod-Selector", "Age"]
+        ) { policy, name, age, _ in
             [name, .string(CellText.selector(policy.spec.podSelector)), age]
         }
     }

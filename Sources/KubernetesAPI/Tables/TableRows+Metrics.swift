@@ -3,10 +3,11 @@ internal import Wire
 extension TableRows {
     /// What nodes and pods use.
     static func addMetrics(_ rows: inout Registration) {
-        rows.add(MetricsV1beta1.NodeMetrics.self) { metrics, name, _, _ in
+        let columns: [TableColumn] = [.objectName(), .quantity("cpu"), .quantity("memory"), .duration("Window")]
+        rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _, _ in
             Self.cells(name, [metrics.usage], metrics.window)
         }
-        rows.add(MetricsV1beta1.PodMetrics.self) { metrics, name, _, _ in
+        rows.add(MetricsV1beta1.PodMetrics.self, columns: columns) { metrics, name, _, _ in
             Self.cells(name, metrics.containers.map(\.usage), metrics.window)
         }
     }

@@ -2,7 +2,13 @@ internal import Wire
 
 extension TableRows {
     static func addNodes(_ rows: inout Registration) {
-        rows.add(CoreV1.Node.self) { node, name, age, _ in
+        rows.add(
+            CoreV1.Node.self,
+            columns: [
+                .objectName(), "Status", "Roles", "Age", "Version", .wide("Internal-IP"), .wide("External-IP"),
+                .wide("OS-Image"), .wide("Kernel-Version"), .wide("Container-Runtime"),
+            ]
+        ) { node, name, age, _ in
             let info = node.status.nodeInfo
             return [
                 name,
@@ -17,11 +23,15 @@ extension TableRows {
                 .string(info.containerRuntimeVersion.orDefault(CellText.unknown)),
             ]
         }
-        rows.add(CoreV1.Namespace.self) { namespace, name, age, _ in [name, .string(namespace.status.phase), age] }
-        rows.add(CoordinationV1.Lease.self) { lease, name, age, _ in
+        rows.add(CoreV1.Namespace.self, columns: [.objectName(), "Status", "Age"]) { namespace, name, age, _ in
+            [name, .string(namespace.status.phase), age]
+        }
+        rows.add(CoordinationV1.Lease.self, columns: [.objectName(), "Holder", "Age"]) { lease, name, age, _ in
             [name, .string(lease.spec.holderIdentity ?? ""), age]
         }
-        rows.add(NodeV1.RuntimeClass.self) { runtime, name, age, _ in [name, .string(runtime.handler), age] }
+        rows.add(NodeV1.RuntimeClass.self, columns: [.objectName(), "Handler", "Age"]) { runtime, name, age, _ in
+            [name, .string(runtime.handler), age]
+        }
     }
 
     private static func status(of node: CoreV1.Node) -> String {

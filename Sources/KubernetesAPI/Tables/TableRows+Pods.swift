@@ -2,7 +2,13 @@ internal import Wire
 
 extension TableRows {
     static func addPods(_ rows: inout Registration) {
-        rows.addRow(CoreV1.Pod.self) { pod, now in
+        rows.addRow(
+            CoreV1.Pod.self,
+            columns: [
+                .objectName(), "Ready", "Status", "Restarts", "Age", .wide("IP"), .wide("Node"),
+                .wide("Nominated Node"), .wide("Readiness Gates"),
+            ]
+        ) { pod, now in
             let summary = PodSummary(pod)
             let gates = pod.spec.readinessGates.map(\.conditionType)
             let passed = gates.filter { gate in
@@ -21,7 +27,10 @@ extension TableRows {
             ]
             return TableRow(cells: cells, conditions: Self.ended(pod.status.phase))
         }
-        rows.add(CoreV1.PodTemplate.self) { template, name, _, _ in
+        rows.add(
+            CoreV1.PodTemplate.self,
+            columns: [.objectName(), "Containers", "Images", "Pod Labels"]
+        ) { template, name, _, _ in
             let containers = template.template.spec.containers
             let labels = CellText.labels(template.template.metadata.labels)
             return [name, CellText.names(containers), CellText.images(containers), .string(labels)]

@@ -2,7 +2,10 @@ internal import Wire
 
 extension TableRows {
     static func addServices(_ rows: inout Registration) {
-        rows.add(CoreV1.Service.self) { service, name, age, _ in
+        rows.add(
+            CoreV1.Service.self,
+            columns: [.objectName(), "Type", "Cluster-IP", "External-IP", "Port(s)", "Age", .wide("Selector")]
+        ) { service, name, age, _ in
             let spec = service.spec
             return [
                 name, .string(spec.type), .string(CellText.orNone(spec.clusterIPs.first ?? spec.clusterIP)),
@@ -10,7 +13,7 @@ extension TableRows {
                 .string(CellText.labels(spec.selector)),
             ]
         }
-        rows.add(CoreV1.Endpoints.self) { endpoints, name, age, _ in
+        rows.add(CoreV1.Endpoints.self, columns: [.objectName(), "Endpoints", "Age"]) { endpoints, name, age, _ in
             let addresses = endpoints.subsets.flatMap { subset in
                 guard !subset.ports.isEmpty else { return subset.addresses.map(\.ip) }
                 return subset.ports.flatMap { port in
@@ -19,7 +22,10 @@ extension TableRows {
             }
             return [name, .string(endpoints.subsets.isEmpty ? CellText.none : CellText.few(addresses)), age]
         }
-        rows.add(DiscoveryV1.EndpointSlice.self) { slice, name, age, _ in
+        rows.add(
+            DiscoveryV1.EndpointSlice.self,
+            columns: [.objectName(), "AddressType", "Ports", "Endpoints", "Age"]
+        ) { slice, name, age, _ in
             let ports = slice.ports.map { port in
                 port.port.map(String.init) ?? port.name.map { $0.orDefault("*") } ?? "*"
             }

@@ -2,7 +2,13 @@ internal import Wire
 
 extension TableRows {
     static func addStorage(_ rows: inout Registration) {
-        rows.add(CoreV1.PersistentVolume.self) { volume, name, age, _ in
+        rows.add(
+            CoreV1.PersistentVolume.self,
+            columns: [
+                .objectName(), "Capacity", "Access Modes", "Reclaim Policy", "Status", "Claim", "StorageClass",
+                "VolumeAttributesClass", "Reason", "Age", .wide("VolumeMode"),
+            ]
+        ) { volume, name, age, _ in
             let spec = volume.spec
             let claim = spec.claimRef.map { "\($0.namespace)/\($0.name)" } ?? ""
             let isEnding = volume.metadata.deletionTimestamp != nil
@@ -15,7 +21,13 @@ extension TableRows {
                 .string(spec.volumeMode ?? CellText.unset),
             ]
         }
-        rows.add(CoreV1.PersistentVolumeClaim.self) { claim, name, age, _ in
+        rows.add(
+            CoreV1.PersistentVolumeClaim.self,
+            columns: [
+                .objectName(), "Status", "Volume", "Capacity", "Access Modes", "StorageClass", "VolumeAttributesClass",
+                "Age", .wide("VolumeMode"),
+            ]
+        ) { claim, name, age, _ in
             let spec = claim.spec
             let isBound = !spec.volumeName.isEmpty
             let isEnding = claim.metadata.deletionTimestamp != nil
@@ -28,7 +40,12 @@ extension TableRows {
                 .string(spec.volumeMode ?? CellText.unset),
             ]
         }
-        rows.add(StorageV1.StorageClass.self) { storage, name, age, _ in
+        rows.add(
+            StorageV1.StorageClass.self,
+            columns: [
+                .objectName(), "Provisioner", "ReclaimPolicy", "VolumeBindingMode", "AllowVolumeExpansion", "Age",
+            ]
+        ) { storage, name, age, _ in
             let isDefault = storage.metadata.annotations["storageclass.kubernetes.io/is-default-class"] == "true"
             return [
                 isDefault ? .string("\(storage.metadata.name) (default)") : name, .string(storage.provisioner),

@@ -2,7 +2,13 @@ internal import Wire
 
 extension TableRows {
     static func addWorkloads(_ rows: inout Registration) {
-        rows.add(AppsV1.Deployment.self) { deployment, name, age, _ in
+        rows.add(
+            AppsV1.Deployment.self,
+            columns: [
+                .objectName(), "Ready", "Up-to-date", "Available", "Age", .wide("Containers"), .wide("Images"),
+                .wide("Selector"),
+            ]
+        ) { deployment, name, age, _ in
             let status = deployment.status
             let containers = deployment.spec.template.spec.containers
             return [
@@ -12,7 +18,11 @@ extension TableRows {
                 .string(CellText.selector(deployment.spec.selector)),
             ]
         }
-        rows.add(AppsV1.ReplicaSet.self) { set, name, age, _ in
+        let replicaColumns: [TableColumn] = [
+            .objectName(), .integer("Desired"), .integer("Current"), .integer("Ready"), "Age", .wide("Containers"),
+            .wide("Images"), .wide("Selector"),
+        ]
+        rows.add(AppsV1.ReplicaSet.self, columns: replicaColumns) { set, name, age, _ in
             let containers = set.spec.template.spec.containers
             return [
                 name, .count(set.spec.replicas), .count(set.status.replicas), .count(set.status.readyReplicas), age,
@@ -20,7 +30,13 @@ extension TableRows {
                 .string(CellText.selector(set.spec.selector)),
             ]
         }
-        rows.add(AppsV1.DaemonSet.self) { set, name, age, _ in
+        rows.add(
+            AppsV1.DaemonSet.self,
+            columns: [
+                .objectName(), .integer("Desired"), .integer("Current"), .integer("Ready"), .integer("Up-to-date"),
+                .integer("Available"), "Node Selector", "Age", .wide("Containers"), .wide("Images"), .wide("Selector"),
+            ]
+        ) { set, name, age, _ in
             let status = set.status
             let containers = set.spec.template.spec.containers
             return [
@@ -30,14 +46,17 @@ extension TableRows {
                 CellText.images(containers), .string(CellText.selector(set.spec.selector)),
             ]
         }
-        rows.add(AppsV1.StatefulSet.self) { set, name, age, _ in
+        rows.add(
+            AppsV1.StatefulSet.self,
+            columns: [.objectName(), "Ready", "Age", .wide("Containers"), .wide("Images")]
+        ) { set, name, age, _ in
             let containers = set.spec.template.spec.containers
             return [
                 name, .string("\(set.status.readyReplicas)/\(set.spec.replicas ?? 0)"), age,
                 CellText.names(containers), CellText.images(containers),
             ]
         }
-        rows.add(CoreV1.ReplicationController.self) { controller, name, age, _ in
+        rows.add(CoreV1.ReplicationController.self, columns: replicaColumns) { controller, name, age, _ in
             let containers = controller.spec.template?.spec.containers ?? []
             return [
                 name, .count(controller.spec.replicas), .count(controller.status.replicas),
@@ -45,7 +64,10 @@ extension TableRows {
                 .string(CellText.labels(controller.spec.selector)),
             ]
         }
-        rows.add(AppsV1.ControllerRevision.self) { revision, name, age, _ in
+        rows.add(
+            AppsV1.ControllerRevision.self,
+            columns: [.objectName(), "Controller", "Revision", "Age"]
+        ) { revision, name, age, _ in
             let owner = revision.metadata.controllerReference
             let controller = owner.map { owner in
                 let kind = GroupVersionKind(apiVersion: owner.apiVersion, kind: owner.kind).groupKind
@@ -53,7 +75,10 @@ extension TableRows {
             }
             return [name, .string(CellText.orNone(controller)), .integer(revision.revision), age]
         }
-        rows.add(AutoscalingV1.Scale.self) { scale, name, age, _ in
+        rows.add(
+            AutoscalingV1.Scale.self,
+            columns: ["Name", .integer("Desired"), .integer("Available"), "Age"]
+        ) { scale, name, age, _ in
             [name, .count(scale.spec.replicas), .count(scale.status.replicas), age]
         }
     }

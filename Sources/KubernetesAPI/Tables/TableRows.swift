@@ -1,10 +1,17 @@
 internal import Core
 internal import Wire
 
-/// How the rows of each kind are made.
+/// The printer columns of each kind, as kube-apiserver sends them to `kubectl get`, and the cells under them.
 enum TableRows {
     /// By message type; kinds that are not here show their name and the time of their creation.
-    static let functions: [MessageSchema: @Sendable (Message, Instant) -> TableRow] = {
+    static let functions = Self.table.functions
+
+    /// The printer columns of a kind.
+    static func columns(of schema: MessageSchema) -> [TableColumn] {
+        Self.table.columns[schema] ?? TableColumn.general
+    }
+
+    private static let table: Registration = {
         var rows = Registration()
         Self.addPods(&rows)
         Self.addNodes(&rows)
@@ -21,27 +28,48 @@ enum TableRows {
         Self.addAccess(&rows)
         Self.addServer(&rows)
         Self.addMetrics(&rows)
-        return rows.functions
+        return rows
     }()
 
     /// Collects functions on typed views.
     struct Registration {
         fileprivate(set) var functions: [MessageSchema: @Sendable (Message, Instant) -> TableRow] = [:]
+        fileprivate(set) var columns: [MessageSchema: [TableColumn]] = [:]
 
         /// - Parameter cells: makes one cell per column, given the object, its name and its age.
         mutating func add<T: TypedMessage>(
             _ type: T.Type,
+            columns: [TableColumn],
             _ cells: @escaping @Sendable (T, _ name: JSONValue, _ age: JSONValue, Instant) -> [JSONValue]
         ) {
-            self.addRow(type) { view, now in
+            self.addRow(type, columns: columns) { view, now in
                 let metadata = ObjectMetadata.of(view.underlying)
                 let age = HumanDuration.age(of: metadata.creationTimestamp, at: now)
                 return TableRow(cells: cells(view, .string(metadata.name), .string(age), now))
             }
         }
 
-        mutating func addRow<T: TypedMessage>(_ type: T.Type, _ row: @escaping @Sendable (T, Instant) -> TableRow) {
-            self.functions[T.schema] = { message, now in row(T(underlying: message), now) }
+        mutating func addRow<T: TypedMessage>(
+            _ type: T.Type,
+            columns: [TableColumn],
+            _ row: @escaping @Sendable (T, Instant) -> TableRow
+        ) {
+            self.register(T.schema, columns: columns) { message, now in row(T(underlying: message), now) }
+        }
+
+        /// Declares a kind that shows only its name and the time of its creation.
+        mutating func addNameAndCreation<T: TypedMessage>(_ type: T.Type) {
+            self.register(T.schema, columns: [.objectName(), .date("Created At")], row: nil)
+        }
+
+        @inline(never)
+        private mutating func register(
+            _ schema: MessageSchema,
+            columns: [TableColumn],
+            row: (@Sendable (Message, Instant) -> TableRow)?
+        ) {
+            self.columns[schema] = columns
+            self.functions[schema] = row
         }
     }
 }

@@ -5,7 +5,7 @@ internal import Wire
 /// Only those are here that are fixed whatever else the object holds; the others have rules of their own.
 enum ImmutableFields {
     /// A field, with what is said of its change where that is not what is said of most.
-    private struct Field: ExpressibleByStringLiteral {
+    struct Field: ExpressibleByStringLiteral {
         var path: String
         /// The place that Kubernetes names, odd as it is.
         var place: String
@@ -20,42 +20,41 @@ enum ImmutableFields {
         }
     }
 
-    /// By `Kind.group`: paths from the object.
-    private static let table: [String: [Field]] = [
-        "Deployment.apps": ["spec.selector"],
-        "ReplicaSet.apps": ["spec.selector"],
-        "DaemonSet.apps": ["spec.selector"],
-        "ControllerRevision.apps": ["data"],
-        "Job.batch": [
+    /// By message type; `DeclaredPathTests` holds the paths against the schema.
+    static let table: [MessageSchema: [Field]] = [
+        AppsV1.Deployment.schema: ["spec.selector"],
+        AppsV1.ReplicaSet.schema: ["spec.selector"],
+        AppsV1.DaemonSet.schema: ["spec.selector"],
+        AppsV1.ControllerRevision.schema: ["data"],
+        BatchV1.Job.schema: [
             "spec.selector", "spec.completionMode", "spec.podFailurePolicy", "spec.backoffLimitPerIndex",
             "spec.managedBy", "spec.successPolicy",
         ],
-        "Secret": ["type"],
-        "PersistentVolume": [Field("spec.volumeMode", place: "volumeMode")],
-        "PersistentVolumeClaim": [Field("spec.volumeMode", place: "volumeMode")],
-        "ResourceQuota": ["spec.scopes"],
-        "EndpointSlice.discovery.k8s.io": ["addressType"],
-        "IngressClass.networking.k8s.io": ["spec.controller"],
-        "RuntimeClass.node.k8s.io": ["handler"],
-        "PriorityClass.scheduling.k8s.io": [
+        CoreV1.Secret.schema: ["type"],
+        CoreV1.PersistentVolume.schema: [Field("spec.volumeMode", place: "volumeMode")],
+        CoreV1.PersistentVolumeClaim.schema: [Field("spec.volumeMode", place: "volumeMode")],
+        CoreV1.ResourceQuota.schema: ["spec.scopes"],
+        DiscoveryV1.EndpointSlice.schema: ["addressType"],
+        NetworkingV1.IngressClass.schema: ["spec.controller"],
+        NodeV1.RuntimeClass.schema: ["handler"],
+        SchedulingV1.PriorityClass.schema: [
             Field("value", forbidden: "may not be changed in an update."), "preemptionPolicy",
         ],
-        "CSIDriver.storage.k8s.io": [
+        StorageV1.CSIDriver.schema: [
             Field("spec.attachRequired", place: "spec.attachedRequired"), "spec.volumeLifecycleModes",
         ],
-        "CSIStorageCapacity.storage.k8s.io": ["nodeTopology", "storageClassName"],
-        "StorageClass.storage.k8s.io": [
+        StorageV1.CSIStorageCapacity.schema: ["nodeTopology", "storageClassName"],
+        StorageV1.StorageClass.schema: [
             Field("parameters", forbidden: "updates to parameters are forbidden."),
             Field("provisioner", forbidden: "updates to provisioner are forbidden."),
             Field("reclaimPolicy", forbidden: "updates to reclaimPolicy are forbidden."), "volumeBindingMode",
         ],
-        "VolumeAttachment.storage.k8s.io": ["spec"],
-        "CertificateSigningRequest.certificates.k8s.io": ["spec"],
+        StorageV1.VolumeAttachment.schema: ["spec"],
+        CertificatesV1.CertificateSigningRequest.schema: ["spec"],
     ]
 
     static func errors(_ object: Message, from old: Message) -> [FieldError] {
-        let kind = GroupKind(group: object.schema.group ?? "", kind: object.schema.shortName)
-        return (Self.table[kind.description] ?? []).compactMap { field in
+        (Self.table[object.schema] ?? []).compactMap { field in
             guard let path = MessagePath(object.schema, field.path) else { return nil }
             let value = path.value(in: object)
             guard value != path.value(in: old) else { return nil }

@@ -8,8 +8,7 @@ struct DefaultsTests {
         for (schema, plan) in DefaultPlan.all {
             for (number, _) in plan.values { #expect(schema.field(number: number) != nil) }
         }
-        let words = DefaultTable.text.split { " \n".contains($0) }.map(String.init)
-        let rows = words.filter { $0.contains(".v") && $0.last?.isLetter == true && $0.first != "/" }
+        let rows = DefaultTable().rows
         #expect(rows.count == DefaultPlan.all.values.filter { !$0.values.isEmpty }.count)
     }
 

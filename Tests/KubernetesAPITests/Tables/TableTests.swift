@@ -25,10 +25,10 @@ struct TableTests {
     @Test func everyKindsRowFitsItsColumns() {
         for schema in TableRows.functions.keys {
             let row = TableRow(Message(schema), now: Self.now)
-            #expect(row.cells.count == TableColumns.columns(of: schema).count, "\(schema.name)")
+            #expect(row.cells.count == TableRows.columns(of: schema).count, "\(schema.name)")
         }
         for resource in ResourceRegistry.builtIn.resources where !resource.listKind.isEmpty {
-            let columns = TableColumns.columns(of: resource.schema)
+            let columns = TableRows.columns(of: resource.schema)
             let row = TableRow(Message(resource.schema), now: Self.now)
             #expect(row.cells.count == columns.count, "\(resource.plural)")
         }
