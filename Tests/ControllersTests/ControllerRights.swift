@@ -8,8 +8,7 @@ import Wire
 /// What the roles of Kubernetes let each controller do, as the service account that it has.
 enum ControllerRights {
     private static let roles: [String: [RBACV1.PolicyRule]] = {
-        let tables = [ClusterRoleTable.text, ControllerRoleTable.text].map(RoleTableReader.init)
-        return Dictionary(tables.flatMap(\.clusterRoles).map { ($0.metadata.name, $0.rules) }) { first, _ in first }
+        Dictionary(RoleTable.builtIn.clusterRoles.map { ($0.metadata.name, $0.rules) }) { first, _ in first }
     }()
 
     /// What a controller wants and may not do.

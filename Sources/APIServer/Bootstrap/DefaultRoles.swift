@@ -3,26 +3,23 @@ internal import Wire
 
 /// Makes the roles and bindings that every cluster has, and keeps them.
 struct DefaultRoles: Sendable {
-    private static let tables = [ClusterRoleTable.text, ControllerRoleTable.text].map(RoleTableReader.init)
-
     let service: ResourceService
 
     /// Makes what is missing and completes what is there, all at once so that the store writes it to disk together.
     func keep() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
-            for table in Self.tables {
-                for role in table.clusterRoles {
-                    group.addTask { try await self.keep(role) { RoleReconciliation.corrected($0, by: role) } }
-                }
-                for role in table.roles {
-                    group.addTask { try await self.keep(role) { RoleReconciliation.corrected($0, by: role) } }
-                }
-                for binding in table.clusterRoleBindings {
-                    group.addTask { try await self.keep(binding) { RoleReconciliation.corrected($0, by: binding) } }
-                }
-                for binding in table.roleBindings {
-                    group.addTask { try await self.keep(binding) { RoleReconciliation.corrected($0, by: binding) } }
-                }
+            let table = RoleTable.builtIn
+            for role in table.clusterRoles {
+                group.addTask { try await self.keep(role) { RoleReconciliation.corrected($0, by: role) } }
+            }
+            for role in table.roles {
+                group.addTask { try await self.keep(role) { RoleReconciliation.corrected($0, by: role) } }
+            }
+            for binding in table.clusterRoleBindings {
+                group.addTask { try await self.keep(binding) { RoleReconciliation.corrected($0, by: binding) } }
+            }
+            for binding in table.roleBindings {
+                group.addTask { try await self.keep(binding) { RoleReconciliation.corrected($0, by: binding) } }
             }
             try await group.waitForAll()
         }

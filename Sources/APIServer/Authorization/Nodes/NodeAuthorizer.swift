@@ -14,7 +14,7 @@ struct NodeAuthorizer: Authorizer {
     init(_ stored: StoredObjects, _ pods: NodePods) {
         self.stored = stored
         self.pods = pods
-        let roles = RoleTableReader(ClusterRoleTable.text).clusterRoles
+        let roles = RoleTable.builtIn.clusterRoles
         self.rules = roles.first { $0.metadata.name == "system:node" }?.rules ?? []
     }
 
