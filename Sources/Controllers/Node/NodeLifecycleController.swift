@@ -25,6 +25,8 @@ package struct NodeLifecycleController: Controller {
         ]
     }
 
+    package func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { self.monitor.withTurn(decide) }
+
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let node = world.get(CoreV1.Node.self, key) else {
             self.monitor.forget(key.name)

@@ -29,6 +29,7 @@ package final class NodeMonitor: Sendable {
 
     let options: NodeLifecycleOptions
     private let state: Mutex<State>
+    private let turn = Mutex(())
 
     /// A monitor that has seen nothing.
     package init(_ options: NodeLifecycleOptions = NodeLifecycleOptions()) {
@@ -37,6 +38,9 @@ package final class NodeMonitor: Sendable {
         let vigil = Vigil(gapMax: options.monitorPeriod * 2, now: Instant(nanosecondsSinceEpoch: 0))
         self.state = Mutex(State(vigil: vigil))
     }
+
+    /// Serializes the reconciles that report here: an older snapshot would bring back a taint or a node that is gone.
+    func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { self.turn.withLock { _ in decide() } }
 
     /// Since when this process has watched without a break.
     func watchingSince(now: Instant) -> Instant { self.look(now: now) { $0.vigil.start } }

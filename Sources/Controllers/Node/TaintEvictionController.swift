@@ -34,6 +34,8 @@ package struct TaintEvictionController: Controller {
         ]
     }
 
+    package func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { self.monitor.withTurn(decide) }
+
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         var result = Reconciliation()
         guard let pod = world.get(CoreV1.Pod.self, key), pod.isActive else {

@@ -19,8 +19,14 @@ package protocol Controller: Sendable {
     /// What is to be done about `key`. Called after every change that a watch maps to it, and possibly more often, so
     /// the answer must follow from `world` and `now` alone. The world holds all that this process wrote before.
     func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation
+
+    /// Runs `decide`, which takes a snapshot and reconciles one key. By default keys are reconciled concurrently; a
+    /// controller that remembers across keys takes a lock here, so that no older snapshot follows a newer one.
+    func withTurn(_ decide: () -> Reconciliation) -> Reconciliation
 }
 
 extension Controller {
     package static var eventSource: String { self.name }
+
+    package func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { decide() }
 }

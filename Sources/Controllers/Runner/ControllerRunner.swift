@@ -100,9 +100,10 @@ final class ControllerRunner<C: Controller>: Sendable {
         }
     }
 
-    private func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
+    /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
+    func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
         let controller = self.controller
-        let decision = self.informers.withWorld { controller.reconcile(key, $0, now: now) }
+        let decision = controller.withTurn { self.informers.withWorld { controller.reconcile(key, $0, now: now) } }
         guard let inquiry = decision.inquiry else { return decision }
         var scales: [Result<AutoscalingV1.Scale, any Error>] = []
         for (resource, key) in inquiry.objects {

@@ -24,6 +24,12 @@ package struct InformerScope: Hashable, Sendable {
         self.fieldSelector = fieldSelector
     }
 
+    /// Hashes only the resource's name, which tells nearly all scopes apart: every read of a cache pays for it.
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(self.resource.group)
+        hasher.combine(self.resource.resource)
+    }
+
     /// A total order, so that informers start in the same order in every run.
     var sortKey: String {
         "\(self.resource)|\(self.namespace ?? "")|\(self.labelSelector)|\(self.fieldSelector)"

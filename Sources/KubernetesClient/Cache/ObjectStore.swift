@@ -1,19 +1,14 @@
-internal import Core
 internal import KubernetesAPI
 package import Wire
 
 /// The objects of one resource as last seen, with indexes. A value: who holds a copy sees no change.
 package struct ObjectStore: Sendable {
-    private var objects: [ObjectKey: Message] = [:]
-    private var indexes: [ObjectIndex]
-    /// How many deletions are remembered; the answer to a write is never so late that more came in between.
-    private static let gravesMax = 4096
+    private typealias KeySet = HashTrie<ObjectKey, Void>
 
-    /// The versions at which objects went: what is older is a view of the past, be it an event of the watch after this
-    /// process's own deletion, or the answer to its own write after the watch has told of the end.
-    private var graves: [ObjectKey: ResourceVersion] = [:]
-    private var graveOrder: [ObjectKey] = []
-    private var places: [String: [String: Set<ObjectKey>]] = [:]
+    private var objects = HashTrie<ObjectKey, Message>()
+    private var indexes: [ObjectIndex]
+    private var tombstones = Tombstones()
+    private var places: [String: HashTrie<String, KeySet>] = [:]
 
     /// An empty store. Every store is indexed by namespace.
     package init(indexes: [ObjectIndex] = []) {
@@ -35,7 +30,7 @@ package struct ObjectStore: Sendable {
 
     /// The names of the objects that an index finds, in order.
     package func keys(by index: String, _ value: String) -> [ObjectKey] {
-        (self.places[index]?[value] ?? []).sorted()
+        (self.places[index]?[value]?.keys ?? []).sorted()
     }
 
     /// How many objects an index finds.
@@ -50,9 +45,8 @@ package struct ObjectStore: Sendable {
     package mutating func add(_ index: ObjectIndex) {
         guard !self.indexes.contains(where: { $0.name == index.name }) else { return }
         self.indexes.append(index)
-        for (key, object) in self.objects {
-            for value in index.values(object) { self.places[index.name, default: [:]][value, default: []].insert(key) }
-        }
+        let objects = self.objects
+        objects.visit { key, object in self.move(key, in: index.name, from: [], to: index.values(object)) }
     }
 
     /// Takes an object over as it is now; nil when nothing is new about it.
@@ -63,16 +57,14 @@ package struct ObjectStore: Sendable {
         let metadata: MetaV1.ObjectMeta = object[1]
         let key = ObjectKey(metadata)
         let version = ResourceVersion(metadata.resourceVersion)
-        if let grave = self.graves[key] {
-            if let version, version <= grave { return nil }
-            self.graves[key] = nil
+        if let end = self.tombstones[key] {
+            if let version, version <= end { return nil }
+            self.tombstones.remove(key)
         }
-        if let old = self.objects[key] {
-            if let version, let known = Self.version(of: old), version <= known { return nil }
-            self.unindex(key, old)
-        }
-        let old = self.objects.updateValue(object, forKey: key)
-        self.index(key, object)
+        let old = self.objects[key]
+        if let version, let known = old.flatMap(Self.version), version <= known { return nil }
+        self.objects[key] = object
+        self.reindex(key, from: old, to: object)
         return old == object ? nil : ObjectChange(old: old, new: object)
     }
 
@@ -80,11 +72,11 @@ package struct ObjectStore: Sendable {
     /// - Parameter final: the object's last state, which says more than the last one seen.
     package mutating func remove(_ key: ObjectKey, final: Message? = nil) -> ObjectChange? {
         let end = final.flatMap(Self.version)
-        if let end { self.dig(key, end) }
+        if let end { self.tombstones.insert(key, at: end) }
         guard let old = self.objects[key] else { return nil }
         if let end, let known = Self.version(of: old), known > end { return nil }
         self.objects[key] = nil
-        self.unindex(key, old)
+        self.reindex(key, from: old, to: nil)
         return ObjectChange(old: final ?? old, new: nil)
     }
 
@@ -93,28 +85,15 @@ package struct ObjectStore: Sendable {
     package mutating func bury(_ key: ObjectKey, uid: String) -> ObjectChange? {
         let metadata: MetaV1.ObjectMeta? = self.objects[key].map { $0[1] }
         guard metadata?.uid == uid, let change = self.remove(key) else { return nil }
-        if let version = change.old.flatMap(Self.version) { self.dig(key, version) }
+        if let version = change.old.flatMap(Self.version) { self.tombstones.insert(key, at: version) }
         return change
-    }
-
-    private mutating func dig(_ key: ObjectKey, _ version: ResourceVersion) {
-        if let grave = self.graves[key] {
-            if grave < version { self.graves[key] = version }
-            return
-        }
-        self.graves[key] = version
-        self.graveOrder.append(key)
-        guard self.graveOrder.count > 2 * Self.gravesMax else { return }
-        // Half of them at a time, so that it costs little; a key that has been dug anew since is forgotten early.
-        for old in self.graveOrder.prefix(Self.gravesMax) { self.graves[old] = nil }
-        self.graveOrder.removeFirst(Self.gravesMax)
     }
 
     /// Makes `objects`, a list of this version, all there is; what was written after it stays. Returns what that
     /// changed: first what is gone, then the rest, in order of names.
     package mutating func replace(_ objects: [Message], resourceVersion: String = "") -> [ObjectChange] {
         let listed = ResourceVersion(resourceVersion)
-        self.graves = self.graves.filter { grave in listed.map { grave.value > $0 } ?? false }
+        self.tombstones.removeAll(through: listed)
         var gone = Set(self.objects.keys)
         for object in objects {
             let metadata: MetaV1.ObjectMeta = object[1]
@@ -140,15 +119,61 @@ package struct ObjectStore: Sendable {
         keys.compactMap { self.objects[$0] }
     }
 
-    private mutating func index(_ key: ObjectKey, _ object: Message) {
+    private mutating func reindex(_ key: ObjectKey, from old: Message?, to new: Message?) {
         for index in self.indexes {
-            for value in index.values(object) { self.places[index.name, default: [:]][value, default: []].insert(key) }
+            self.move(key, in: index.name, from: old.map(index.values) ?? [], to: new.map(index.values) ?? [])
         }
     }
 
-    private mutating func unindex(_ key: ObjectKey, _ object: Message) {
-        for index in self.indexes {
-            for value in index.values(object) { self.places[index.name]?.remove(key, from: value) }
+    private mutating func move(_ key: ObjectKey, in index: String, from old: [String], to new: [String]) {
+        guard old != new else { return }
+        for value in old {
+            self.places[index]?.update(value) { keys in
+                keys?[key] = nil
+                if keys?.count == 0 { keys = nil }
+            }
+        }
+        for value in new {
+            self.places[index, default: HashTrie()].update(value) { keys in
+                if keys == nil { keys = KeySet() }
+                keys?[key] = ()
+            }
+        }
+    }
+}
+
+extension ObjectStore {
+    /// The versions at which objects went: what is older is a view of the past, be it an event of the watch after this
+    /// process's own deletion, or the answer to its own write after the watch has told of the end.
+    private struct Tombstones {
+        /// Deletions that are remembered at least; no answer to a write is so late that more came in between.
+        private static let generationMax = 4096
+
+        private var recent = HashTrie<ObjectKey, ResourceVersion>()
+        /// The generation before, forgotten as a whole when `recent` is full.
+        private var older = HashTrie<ObjectKey, ResourceVersion>()
+
+        subscript(key: ObjectKey) -> ResourceVersion? { self.recent[key] ?? self.older[key] }
+
+        mutating func insert(_ key: ObjectKey, at version: ResourceVersion) {
+            if let known = self[key], version <= known { return }
+            if self.recent.count == Self.generationMax { (self.older, self.recent) = (self.recent, HashTrie()) }
+            self.recent[key] = version
+        }
+
+        mutating func remove(_ key: ObjectKey) {
+            self.recent[key] = nil
+            self.older[key] = nil
+        }
+
+        /// Forgets the deletions that a list of this version covers; all, where the version is unknown.
+        mutating func removeAll(through listed: ResourceVersion?) {
+            let before = self
+            self = Tombstones()
+            guard let listed else { return }
+            for generation in [before.older, before.recent] {
+                generation.visit { key, version in if version > listed { self.insert(key, at: version) } }
+            }
         }
     }
 }

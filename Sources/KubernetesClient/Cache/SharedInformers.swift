@@ -76,9 +76,9 @@ package final class SharedInformers: Sendable {
         return Informer(self, scope)
     }
 
-    /// Looks at everything at one moment. No change comes in before `body` returns, so it must be quick.
+    /// Lends a snapshot of all caches. `body` runs outside the lock: changes come in meanwhile, and it sees none.
     package func withWorld<R: Sendable>(_ body: (borrowing World) -> R) -> R {
-        self.state.withLock { body($0.world) }
+        body(self.state.withLock { $0.world })
     }
 
     /// Every scope has been listed.

@@ -3,7 +3,7 @@ package import Wire
 
 /// All that a process's informers have seen: what a controller decides from. A value: a copy of it does not change.
 package struct World: Sendable {
-    private var stores: [InformerScope: ObjectStore] = [:]
+    private var stores = HashTrie<InformerScope, ObjectStore>()
     /// The kinds that definitions add, in the order of the definitions' names.
     package private(set) var customResources: [CustomResource] = []
     /// Custom resources whose objects are not in sight yet, though they soon may be.
@@ -15,7 +15,12 @@ package struct World: Sendable {
     /// The store of a scope.
     package subscript(scope: InformerScope) -> ObjectStore {
         get { self.stores[scope] ?? ObjectStore() }
-        _modify { yield &self.stores[scope, default: ObjectStore()] }
+        _modify {
+            // Taken out meanwhile, so that it is changed in place.
+            var store = self.stores.update(scope) { $0.take() } ?? ObjectStore()
+            defer { self.stores[scope] = store }
+            yield &store
+        }
     }
 
     /// The store of a whole resource.
