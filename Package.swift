@@ -57,7 +57,9 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Reso
 func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
-let documented: Set<String> = ["APIServer", "CEL", "Runtime", "Shim", "Store", "Transport"]
+let documented: Set<String> = [
+    "APIServer", "CEL", "Controllers", "KubernetesAPI", "Runtime", "Shim", "Store", "Transport",
+]
 
 let package = Package(
     name: "martlet",
