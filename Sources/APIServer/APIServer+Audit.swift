@@ -2,17 +2,17 @@ internal import Core
 internal import Logging
 
 extension APIServer {
-    /// What is written down of requests, and where.
+    /// The audit policy and the audit log's settings.
     package struct AuditConfiguration: Hashable, Sendable {
         /// The policy, as YAML of kind `Policy` of `audit.k8s.io/v1`.
         package var policy: String
-        /// Where events go, one line each; "-" for standard output.
+        /// Path of the audit log, one event per line; "-" for standard output.
         package var path: String
         /// Bytes beyond which the file is put aside; 0: never.
         package var sizeBytesMax = 100 << 20
-        /// How many files that were put aside are kept; 0: all.
+        /// Maximum number of rotated log files to keep; 0: all.
         package var backupsMax = 0
-        /// How many days they are kept; 0: for good.
+        /// Maximum age of rotated log files in days; 0: no limit.
         package var ageDaysMax = 0
 
         /// A policy and a place, and defaults for the rest.

@@ -31,7 +31,7 @@ extension APIServer {
         package var authorization: String?
     }
 
-    /// Where the server listens, whom it trusts, and what it gives out.
+    /// The API server's configuration: listen addresses, trust, and the things it issues and allocates.
     package struct Configuration: Sendable {
         private static let defaultLimits: HTTPLimits = {
             var limits = HTTPLimits()
@@ -40,20 +40,20 @@ extension APIServer {
             return limits
         }()
 
-        /// Where to listen; by default port 6443 of every address.
+        /// Listen addresses; by default port 6443 on all addresses.
         package var addresses: [HTTPEndpoint] = [.tcp(host: "0.0.0.0", port: 6443)]
         /// The server's certificate and the authorities of its clients.
         package var tls: TLSServerConfiguration
-        /// What of this is read anew from files.
+        /// The files from which parts of this configuration are reloaded.
         package var files = Files()
         /// The bounds put on clients.
         package var limits = Self.defaultLimits
         /// Signs and verifies the tokens of service accounts; nil: there are none.
         package var serviceAccountKey: ServiceAccountKey?
-        /// Who the tokens say they come from: new ones name the first, and all are taken. By default they are also
-        /// whom tokens are meant for.
+        /// Issuers (`iss`) of service account tokens: new tokens carry the first, and all are accepted. They are also
+        /// the default audiences.
         package var serviceAccountIssuers = ["https://kubernetes.default.svc.cluster.local"]
-        /// Where others are told to find the keys that verify the tokens; nil: at the issuer.
+        /// The advertised JWKS URI for verifying service account tokens; nil: at the issuer.
         package var serviceAccountKeysURL: String?
         /// The addresses that services get, as a CIDR.
         package var serviceCIDR = "10.96.0.0/12"
@@ -63,7 +63,7 @@ extension APIServer {
         package var advertiseAddress: String?
         /// With what the server shows itself to kubelets, for logs.
         package var kubeletClient: TLSClientConfiguration?
-        /// Who decides what users may do, by Kubernetes' names, in the order in which they are asked.
+        /// Authorization modes, by Kubernetes' names, in the order in which they are consulted.
         package var authorizationModes = ["Node", "RBAC"]
         /// The servers that the mode Webhook asks, one each time that it is there.
         package var authorizationWebhooks: [AuthorizationWebhook] = []
@@ -77,46 +77,46 @@ extension APIServer {
         package var openIDIssuers: [OpenIDIssuer] = []
         /// A proxy whose word about users is taken.
         package var proxyAuthentication: ProxyAuthentication?
-        /// How the server shows itself to those that offer further API groups; nil: not at all.
+        /// The proxy client certificate presented to aggregated API servers; nil: none.
         package var proxyIdentity: ProxyIdentity?
-        /// Whether those are reached at their endpoints rather than at their address in the cluster.
+        /// True if aggregated API servers are reached at their endpoints rather than their cluster IP.
         package var routesToEndpoints = false
-        /// Whom tokens must be meant for; empty: the issuers of service accounts' tokens.
+        /// Accepted token audiences; empty: the service account issuers.
         package var audiences: [String] = []
-        /// Where a request that shows nothing is anonymous rather than refused; nil: everywhere.
+        /// Paths that allow anonymous requests; nil: all paths.
         package var anonymousPaths: Set<String>? = ["/healthz", "/livez", "/readyz", "/version", "/version/"]
         /// Admission plugins that run beside those that run anyway, by Kubernetes' names.
         package var enabledAdmissionPlugins: Set<String> = []
         /// Admission plugins that do not run.
         package var disabledAdmissionPlugins: Set<String> = []
-        /// What the plugins are told.
+        /// Configuration of the admission plugins.
         package var admission = AdmissionConfiguration()
         /// A file of kind EncryptionConfiguration that says what the store keeps encrypted, and how; nil: nothing.
         package var encryptionProviderConfig: String?
-        /// What takes longer is given up, but for watches and streams.
+        /// Request timeout; watches and streams are exempt.
         package var requestTimeout = Duration.seconds(60)
         /// Reads and writes that run at a time; together the seats that priority levels share.
         package var requestsInflightMax = 400
         /// The part of writes.
         package var mutatingRequestsInflightMax = 200
-        /// How long the server still serves, while `/readyz` fails, after it was told to stop.
+        /// Shutdown delay: the server keeps serving this long after being told to stop, with `/readyz` failing.
         package var shutdownDelay = Duration.zero
-        /// What is written down of requests; nil: nothing.
+        /// Audit logging settings; nil: no audit log.
         package var audit: AuditConfiguration?
-        /// Whether scheduler and controllers run in this process.
+        /// True if the scheduler and controllers run in this process.
         package var runsControlLoops = false
         /// The components that run in this process, by name, each with why it is not well.
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
-        /// How often the objects that the server makes itself are compared with the store, and brought back.
+        /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)
-        /// What is switched on of what Kubernetes 1.32 leaves off.
+        /// Feature gates enabled beyond the defaults of Kubernetes 1.32.
         package var features = FeatureGates()
-        /// Where the time comes from.
+        /// The wall clock.
         package var clock: any WallClock = SystemWallClock()
 
-        /// Who new tokens say they come from.
+        /// The issuer (`iss`) of new service account tokens.
         var serviceAccountIssuer: String { self.serviceAccountIssuers.first ?? "" }
-        /// Whom tokens are meant for that name nobody.
+        /// The implicit audiences of tokens that name none.
         var ownAudiences: [String] { self.audiences.isEmpty ? self.serviceAccountIssuers : self.audiences }
 
         /// A server with a certificate, and defaults for the rest.

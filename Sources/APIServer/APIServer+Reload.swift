@@ -19,7 +19,8 @@ extension APIServer {
         }
     }
 
-    /// Whom an authority vouches for that is not among these is refused from now on, whatever connection it uses.
+    /// Replaces the client CA bundle. Certificates from any other CA are rejected from now on, even on existing
+    /// connections.
     private func use(clientAuthoritiesPEM pem: String) async throws {
         try ConfigurationError.wrapping { try self.access.use(clientAuthoritiesPEM: pem) }
         try await self.useTLS { $0.tls.clientCAPEM = pem }

@@ -8,7 +8,7 @@ package import Transport
 
 /// The Kubernetes API over a store.
 package final class APIServer: Sendable {
-    /// Where in its store it keeps everything: the first key, and the first behind the last.
+    /// The server's key range in the store: the first key and the exclusive end.
     package static let keys = ResourceKeys(prefix: "/registry", isNamespaced: false).range(namespace: nil)
 
     let configuration: Configuration
@@ -186,7 +186,7 @@ package final class APIServer: Sendable {
         try await self.server.bind()
     }
 
-    /// Where the server listens; empty before `bind()`.
+    /// The bound listen addresses; empty before `bind()`.
     package var boundAddresses: [HTTPEndpoint] { self.server.boundAddresses }
 
     /// Serves until the task is cancelled: then `/readyz` fails; after `shutdownDelay` no more connections are taken,

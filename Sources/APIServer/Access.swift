@@ -3,13 +3,13 @@ internal import Identity
 internal import KubernetesAPI
 internal import Transport
 
-/// Who users are and what they may do, as the configuration says.
+/// Authentication and authorization, as configured.
 struct Access: Sendable {
     let authenticator: Authenticator
     let authorizer: ReplaceableAuthorizer
     /// Nil when the kinds of RBAC are not served.
     let roles: RoleAuthorizer?
-    /// Whether rights are given by roles, so that nobody may give more than they have.
+    /// True if RBAC is enabled, so nobody may grant permissions they do not hold.
     let usesRoles: Bool
     let servers: RemoteServers
     private let issuers: OpenIDProviders

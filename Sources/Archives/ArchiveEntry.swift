@@ -2,7 +2,7 @@ internal import CArchive
 
 /// One entry's header.
 package struct ArchiveEntry {
-    /// What an entry is.
+    /// The entry's file type.
     package enum Kind: Equatable {
         case file, directory, fifo, characterDevice, blockDevice, socket
         case symbolicLink(String)

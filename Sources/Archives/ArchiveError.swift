@@ -1,15 +1,15 @@
 internal import CArchive
 
-/// Why an archive cannot be read or written.
+/// An error reading or writing an archive.
 package struct ArchiveError: Error, Sendable, CustomStringConvertible {
-    /// What was attempted, and what libarchive says of it.
+    /// The failed operation and libarchive's error message.
     package var message: String
 
     init(_ message: String) {
         self.message = message
     }
 
-    /// What libarchive says of its last failure.
+    /// Creates an error from libarchive's last failure.
     init(_ archive: OpaquePointer, _ attempt: String) {
         self.init("cannot \(attempt): \(archive_error_string(archive).map { String(cString: $0) } ?? "unknown")")
     }

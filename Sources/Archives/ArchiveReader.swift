@@ -7,7 +7,7 @@ package import Crypto
 /// Two readers are chained: one undoes the compression, the other takes the tar apart; what passes between them is
 /// hashed. Confined to the thread that made it.
 package final class ArchiveReader {
-    /// What libarchive's callbacks may touch.
+    /// The state accessible to libarchive's callbacks.
     private final class Stage {
         let raw: OpaquePointer
         let input: Input?
@@ -31,7 +31,7 @@ package final class ArchiveReader {
         }
     }
 
-    /// Where the bytes come from that are in no file of their own.
+    /// The input source for bytes that are not in a file of their own.
     private final class Input {
         let read: (UnsafeMutableRawBufferPointer) throws -> Int
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)

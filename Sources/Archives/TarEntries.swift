@@ -1,6 +1,6 @@
 internal import CArchive
 
-/// What a reader of libarchive's finds in a tar, one entry after the other. Confined to the thread that made it.
+/// An iterator over the tar entries of a libarchive reader. Confined to the thread that created it.
 final class TarEntries {
     let raw: OpaquePointer
     private let subject: String

@@ -1,4 +1,4 @@
-/// Why a cluster could not be set up, run or removed.
+/// An error setting up, running or removing a cluster.
 package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {

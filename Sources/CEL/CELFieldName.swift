@@ -31,7 +31,7 @@ package enum CELFieldName {
         return Self.words.contains(name) ? [escaped, name] : [escaped]
     }
 
-    /// Whether a name may be written as it is.
+    /// True if a name is a valid identifier without escaping.
     package static func isIdentifier(_ name: String) -> Bool {
         guard let first = name.utf8.first, !(0x30...0x39).contains(first) else { return false }
         return name.unicodeScalars.allSatisfy(RegexSet.words.contains)

@@ -4,9 +4,9 @@
 package struct CELProgram: Sendable {
     /// Expressions longer than this are refused: cel-go's limit, in code points.
     package static let maximumLength = 100_000
-    /// What one evaluation may cost, in Kubernetes 1.32: `PerCallLimit` of `k8s.io/apiserver/pkg/apis/cel`.
+    /// The cost limit of one evaluation in Kubernetes 1.32: `PerCallLimit` of `k8s.io/apiserver/pkg/apis/cel`.
     package static let callCostLimit: UInt64 = 1_000_000
-    /// What all rules of one object may cost together: `RuntimeCELCostBudget`.
+    /// The cost budget for all rules of one object: `RuntimeCELCostBudget`.
     package static let objectCostLimit: UInt64 = 10_000_000
     /// The same for the match conditions of one webhook or policy: `RuntimeCELCostBudgetMatchConditions`.
     package static let matchCostLimit: UInt64 = 2_500_000
@@ -15,7 +15,7 @@ package struct CELProgram: Sendable {
 
     /// The expression's text.
     package let text: String
-    /// What evaluations come to.
+    /// The result type.
     package let type: CELType
     let expression: CELExpression
     let functions: [String: CELLibrary.Function]
@@ -51,7 +51,7 @@ package struct CELProgram: Sendable {
         throw CELCompileError(issues: ordered.prefix(Self.issuesMax).map(\.element.issue))
     }
 
-    /// What an evaluation may cost at most.
+    /// The estimated worst-case cost of an evaluation.
     /// - Parameters:
     ///   - environment: the one that the expression was compiled in.
     ///   - bounds: how large the values of all variables may be.

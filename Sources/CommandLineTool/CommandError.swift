@@ -2,12 +2,12 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 
-/// What ends a command, worded as kubectl words it.
+/// An error that ends a command, in kubectl's wording.
 package struct CommandError: Error, Sendable, CustomStringConvertible {
     /// Without the line's end.
     package var message: String
     package var exitCode: Int32
-    /// What stands before the message where it is shown.
+    /// The prefix printed before the message.
     package var prefix: String
 
     package init(_ message: String, exitCode: Int32 = 1, prefix: String = "error: ") {
@@ -25,7 +25,7 @@ package struct CommandError: Error, Sendable, CustomStringConvertible {
 }
 
 extension CommandError {
-    /// What is wrong with which field of an object.
+    /// Formats the field errors of an Invalid status.
     private static func describe(invalid status: MetaV1.Status) -> String {
         guard let details = status.details else { return "The request is invalid: \(status.message)" }
         var text = "The request is invalid"

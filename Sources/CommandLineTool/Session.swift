@@ -22,7 +22,7 @@ struct GlobalOptions: ParsableArguments {
 /// A command's connection: the server, and the namespace that it works in.
 struct Session: Sendable {
     var client: KubernetesClient
-    /// Where the server is, and who the user is there.
+    /// The client configuration: the server's address and the user's credentials.
     var configuration: ClientConfiguration
     var namespace: String
     var terminal: any Terminal
@@ -79,7 +79,7 @@ extension Session {
         return try await self.client.json(request)
     }
 
-    /// What the server answers with; nil where it has no such object.
+    /// The server's response; nil if the object is not found.
     func find(_ request: APIRequest) async throws -> JSONValue? {
         do {
             return try await self.client.json(request)

@@ -6,7 +6,7 @@ package import Logging
 
 /// All controllers in one process, on one set of informers: what kube-controller-manager is.
 package struct ControllerManager: Sendable {
-    /// What the controllers need to know.
+    /// The controller manager's configuration.
     package struct Configuration: Sendable {
         /// Reaches the API server.
         package var client: KubernetesClient
@@ -19,7 +19,7 @@ package struct ControllerManager: Sendable {
         package var clusterCIDR: String? = "10.244.0.0/16"
         /// The mask of each node's part of it.
         package var nodeCIDRMaskSize = 24
-        /// When nodes count as silent, and how fast they lose their pods.
+        /// The node heartbeat grace periods and eviction rates.
         package var nodeLifecycle = NodeLifecycleOptions()
         /// Pods that have ended and may stay; 0: all.
         package var terminatedPodThreshold = 12_500
@@ -27,11 +27,11 @@ package struct ControllerManager: Sendable {
         package var signingAuthority: CertificateAuthority?
         /// Wait to be the only one; nil where there is no other: the name of this process among its like.
         package var leaderElectionIdentity: String?
-        /// Where the time comes from.
+        /// The wall clock.
         package var clock: any WallClock
         /// Decides what is left to chance.
         package var seed: UInt64
-        /// Where failures are told.
+        /// The logger for failures.
         package var logger: Logger
 
         /// The defaults for a cluster that `client` reaches.

@@ -1,6 +1,6 @@
 /// Metrics in Prometheus' text form: each family with its meaning and its kind before its values.
 package struct MetricsWriter {
-    /// What a number does.
+    /// The Prometheus metric type.
     package enum Kind: String, Sendable {
         case counter
         case gauge

@@ -1,5 +1,6 @@
 extension RandomAccessCollection {
-    /// Where the elements end for which `isBehind` holds, all of which must come before the others: a binary search.
+    /// The partition point, by binary search: the end of the elements that satisfy `isBehind`, all of which must
+    /// precede the others.
     @inlinable
     package func partitionPoint(where isBehind: (Element) throws -> Bool) rethrows -> Index {
         var (place, count) = (self.startIndex, self.count)

@@ -1,6 +1,6 @@
 /// A part of a component ended though nobody had told it to.
 package struct PartEnded: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What ended, in the words of its log: `node lease`.
+    /// The name of the task that ended, as logged: `node lease`.
     package let name: String
 
     package init(name: String) {

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// Where a component takes the time from: the system's clock, or a simulated one in tests.
+/// A component's time source: the system clock, or a simulated one in tests.
 package protocol WallClock: Sendable {
     /// The present moment.
     func now() -> Instant

@@ -4,7 +4,7 @@ package import KubernetesAPI
 
 /// The cluster's names as a value: what services and endpoint slices say, as DNS-Based Service Discovery 1.1 has it.
 package struct ClusterZone: Sendable {
-    /// How long answers may be kept.
+    /// The TTL of answers.
     package static let timeToLiveSeconds: UInt32 = 5
 
     /// The cluster's domain: `cluster.local`.
@@ -12,7 +12,7 @@ package struct ClusterZone: Sendable {
     private var records: [DNSName: [DNSRecord.Data]] = [:]
     /// Every name that exists, records or not: below `default.svc.cluster.local` there are names, so it exists too.
     private var names: Set<DNSName> = []
-    /// Whether the services are known by now. Until then no name can be said not to exist.
+    /// True once the Services have synced. Until then no name can be reported as nonexistent.
     package private(set) var isKnown = true
 
     /// A zone of the given services.
@@ -38,7 +38,7 @@ package struct ClusterZone: Sendable {
         self.isKnown = false
     }
 
-    /// What the zone says to a question.
+    /// The zone's answer to a question.
     package enum Answer: Hashable, Sendable {
         /// The name exists; there may be no records of the type.
         case records([DNSRecord])

@@ -2,7 +2,7 @@ package import Core
 package import DNSMessages
 internal import KubernetesAPI
 
-/// What the DNS server needs to know.
+/// The DNS server's configuration.
 package struct DNSConfiguration: Sendable {
     /// The address to listen at, UDP and TCP.
     package var address: String

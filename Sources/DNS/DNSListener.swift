@@ -5,7 +5,7 @@ internal import NIOPosix
 
 /// Takes queries over UDP and TCP at one address, until cancelled.
 struct DNSListener: Sendable {
-    /// How long a TCP connection may be silent.
+    /// Idle timeout of a TCP connection.
     private static let idleTime = TimeAmount.seconds(10)
     /// TCP connections at a time; more wait to be accepted. As many as BIND takes (`tcp-clients`).
     private static let connectionsMax = 150

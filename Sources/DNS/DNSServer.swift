@@ -6,7 +6,7 @@ package import Logging
 
 /// The cluster's DNS server: answers for services and pods, and asks others for all other names.
 package struct DNSServer: Sendable {
-    /// How long changes gather before the zone is made anew.
+    /// The delay for batching changes before the zone is rebuilt.
     private static let gatheringTime = Duration.milliseconds(20)
 
     private let configuration: DNSConfiguration

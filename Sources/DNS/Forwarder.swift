@@ -6,10 +6,10 @@ internal import Synchronization
 /// Asks upstream servers. Each question goes out from a port of its own with an id of its own, so that nobody who does
 /// not see it can answer it.
 final class Forwarder: Sendable {
-    /// How long one server has to answer.
+    /// Timeout for one upstream server.
     private static let timeout = Duration.seconds(2)
     private static let connectTimeout = TimeAmount.seconds(2)
-    /// How many questions may be open at once; more are answered with a failure.
+    /// Maximum number of queries in flight; further ones are answered with a failure.
     private static let openQuestionsMax = 1000
 
     private let upstreams: @Sendable () -> [UpstreamServer]

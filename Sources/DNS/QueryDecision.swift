@@ -1,6 +1,6 @@
 internal import DNSMessages
 
-/// What to do with a query. Pure: the server only carries it out.
+/// The decision on handling a query. Pure: the server only carries it out.
 enum QueryDecision: Equatable {
     /// Send this.
     case reply(DNSMessage)

@@ -6,7 +6,7 @@ internal import Synchronization
 ///
 /// A server that answers anybody is an open resolver, by which strangers flood others (RFC 5358). State: `Mutex`.
 final class QueryPermission: Sendable {
-    /// How long the machine's own addresses are believed, once an unknown one has asked.
+    /// Cache TTL of the machine's own addresses, checked when an unknown address queries.
     private static let ownAddressesAge = TimeAmount.seconds(1)
 
     private struct Own {

@@ -7,7 +7,7 @@ internal import Synchronization
 final class ResolverFile: Sendable {
     typealias Moment = ContinuousClock.Instant
 
-    /// How long the file's word is believed.
+    /// Cache TTL of the file's contents.
     private static let age = Duration.seconds(5)
 
     private struct State {

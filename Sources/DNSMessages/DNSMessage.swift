@@ -12,13 +12,13 @@ package struct DNSMessage: Hashable, Sendable {
     /// The longest message over UDP for a peer that does not say more (RFC 1035 §2.3.4).
     package static let plainUDPSizeBytesMax = 512
 
-    /// What a peer says about itself in the OPT record (RFC 6891 §6.1).
+    /// A peer's EDNS parameters, from the OPT record (RFC 6891 §6.1).
     package struct Extensions: Hashable, Sendable {
         /// The longest UDP message that the sender takes.
         package var udpSizeBytesMax: UInt16
         /// The version of the extensions: 0.
         package var version: UInt8
-        /// Whether DNSSEC records are wanted.
+        /// True if DNSSEC records are wanted (the DO bit).
         package var wantsSignatures: Bool
 
         /// Describes a sender.
@@ -31,27 +31,27 @@ package struct DNSMessage: Hashable, Sendable {
 
     /// Pairs a response with its query.
     package var id: UInt16
-    /// Whether this is a response.
+    /// True if this is a response (the QR bit).
     package var isResponse = false
     /// The kind of query: 0 for the ordinary one.
     package var opcode: UInt8 = 0
-    /// Whether the answer comes from the zone's own server.
+    /// True if the answer is authoritative (the AA bit).
     package var isAuthoritative = false
-    /// Whether records were left out for want of room.
+    /// True if the message was truncated for lack of room (the TC bit).
     package var isTruncated = false
-    /// Whether the server shall ask others where it does not know.
+    /// True if recursion is desired (the RD bit).
     package var recursionDesired = false
-    /// Whether the server does so.
+    /// True if the server offers recursion (the RA bit).
     package var recursionAvailable = false
-    /// How the query ended.
+    /// The response code (RCODE).
     package var responseCode = DNSResponseCode.noError
-    /// What is asked.
+    /// The question section.
     package var questions: [DNSQuestion] = []
-    /// What answers the question.
+    /// The answer section.
     package var answers: [DNSRecord] = []
-    /// Where the authority lies.
+    /// The authority section.
     package var authorities: [DNSRecord] = []
-    /// What else may be of use; the OPT record is in `extensions` instead.
+    /// The additional section; the OPT record is in `extensions` instead.
     package var additionals: [DNSRecord] = []
     /// The OPT record's content.
     package var extensions: Extensions?

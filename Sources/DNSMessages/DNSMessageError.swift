@@ -1,4 +1,4 @@
-/// Why bytes are no DNS message, or a value cannot be written as one.
+/// An error decoding or encoding a DNS message.
 package struct DNSMessageError: Error, Hashable, Sendable {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {
@@ -18,7 +18,7 @@ package struct DNSMessageError: Error, Hashable, Sendable {
 
     /// The kind of failure.
     package var code: Code
-    /// Where in the message it was found.
+    /// The error's offset in the message.
     package var offset: Int
 
     init(_ code: Code, at offset: Int) {

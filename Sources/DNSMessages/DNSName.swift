@@ -44,7 +44,7 @@ package struct DNSName: Sendable {
         self.labels.map { $0.map(Self.lowercased) }
     }
 
-    /// Whether this name is `ancestor` or lies below it.
+    /// True if this name is `ancestor` or a subdomain of it.
     package func isWithin(_ ancestor: DNSName) -> Bool {
         self.lowercasedLabels.suffix(ancestor.labels.count) == ancestor.lowercasedLabels[...]
     }

@@ -1,4 +1,4 @@
-/// What is asked: a name and a type of records.
+/// A DNS question: a name and a record type.
 package struct DNSQuestion: Hashable, Sendable {
     /// The class of the Internet, the only one in use.
     package static let internet: UInt16 = 1

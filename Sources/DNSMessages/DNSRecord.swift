@@ -1,6 +1,6 @@
 /// One resource record.
 package struct DNSRecord: Hashable, Sendable {
-    /// What a record says, by its type.
+    /// A record's data (RDATA), by type.
     package enum Data: Hashable, Sendable {
         /// An IPv4 address: 4 bytes.
         case a([UInt8])
@@ -25,13 +25,13 @@ package struct DNSRecord: Hashable, Sendable {
         package var mailbox: DNSName
         /// The zone's version.
         package var serial: UInt32
-        /// How often a secondary asks anew.
+        /// The SOA refresh interval of a secondary.
         package var refreshSeconds: UInt32
-        /// How long a secondary waits after a failure.
+        /// The SOA retry interval of a secondary after a failure.
         package var retrySeconds: UInt32
-        /// How long a secondary answers without its primary.
+        /// The SOA expire time, for which a secondary keeps answering without its primary.
         package var expireSeconds: UInt32
-        /// How long a negative answer may be kept (RFC 2308).
+        /// The TTL of negative answers (RFC 2308).
         package var minimumSeconds: UInt32
 
         /// Makes a zone's parameters.
@@ -58,9 +58,9 @@ package struct DNSRecord: Hashable, Sendable {
     package var name: DNSName
     /// The class, in practice that of the Internet.
     package var recordClass: UInt16
-    /// How long the record may be kept.
+    /// The record's TTL.
     package var timeToLiveSeconds: UInt32
-    /// What it says.
+    /// The record's data (RDATA).
     package var data: Data
 
     /// Makes a record of the Internet's class.

@@ -1,4 +1,4 @@
-/// How a query ended (RFC 1035 §4.1.1).
+/// A DNS response code (RCODE, RFC 1035 §4.1.1).
 package struct DNSResponseCode: RawRepresentable, Hashable, Sendable {
     package var rawValue: UInt8
 

@@ -1,7 +1,7 @@
 /// Writes a message's parts; names that were written before become pointers (RFC 1035 §4.1.4).
 struct DNSWriter {
     private(set) var bytes: [UInt8] = []
-    /// Where each name, in lower case, was first written.
+    /// The name compression table: the offset at which each lowercased name was first written.
     private var places: [[[UInt8]]: Int] = [:]
 
     mutating func write(_ value: UInt8) {

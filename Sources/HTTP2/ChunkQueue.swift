@@ -13,7 +13,7 @@ package struct ChunkQueue: Sendable {
     /// An empty line.
     package init() {}
 
-    /// Whether there is no piece.
+    /// True if no chunks are queued.
     package var isEmpty: Bool { self.start == self.chunks.count }
 
     /// Puts a piece at the end.

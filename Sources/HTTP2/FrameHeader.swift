@@ -3,7 +3,7 @@ internal import NIOCore
 /// The nine bytes before each frame (RFC 9113 §4.1), as far as heads are concerned.
 struct FrameHeader {
     static let size = 9
-    /// What every peer may put into a frame (RFC 9113 §4.2); this side asks for no more.
+    /// The default maximum frame payload size (RFC 9113 §4.2); this side never raises it.
     static let payloadBytesMax = 16 * 1024
 
     private static let headers: UInt8 = 1
@@ -31,10 +31,10 @@ struct FrameHeader {
 
     var endsHead: Bool { self.flags & Self.endHeaders != 0 }
 
-    /// Whether it is that of a head's first frame, after which others follow.
+    /// True for a HEADERS frame without END_HEADERS, which CONTINUATION frames follow.
     var isOpenHead: Bool { self.type == Self.headers && !self.endsHead }
 
-    /// Whether its frame belongs to the head that began with another.
+    /// True for a CONTINUATION frame of the header block that began with `first`.
     func continues(_ first: FrameHeader) -> Bool {
         self.type == Self.continuation && self.streamID == first.streamID
     }

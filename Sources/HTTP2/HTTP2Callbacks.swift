@@ -68,7 +68,7 @@ enum HTTP2Callbacks {
         }
     }
 
-    /// Where nghttp2 asks for the body of a stream. Nothing is copied: the bytes are moved when the frame is sent.
+    /// The nghttp2 data provider for a stream's body. Nothing is copied: the bytes are moved when the frame is sent.
     static func dataProvider() -> nghttp2_data_provider {
         var provider = nghttp2_data_provider()
         provider.read_callback = { session, streamID, _, room, flags, _, user in

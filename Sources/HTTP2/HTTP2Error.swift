@@ -1,4 +1,4 @@
-/// Why a connection cannot go on or a request to the engine cannot be met.
+/// A fatal connection error, or a failed call to the HTTP/2 engine.
 package struct HTTP2Error: Error, Hashable, Sendable {
     /// The kinds of failure.
     package enum Code: String, Sendable, CaseIterable {
@@ -18,7 +18,7 @@ package struct HTTP2Error: Error, Hashable, Sendable {
 
     /// The kind.
     package var code: Code
-    /// What was attempted.
+    /// The operation that failed.
     package var message: String
 
     /// An error.

@@ -1,4 +1,4 @@
-/// Why a stream or connection was ended (RFC 9113 §7).
+/// The error code with which a stream or connection was ended (RFC 9113 §7).
 package struct HTTP2ErrorCode: RawRepresentable, Hashable, Sendable {
     /// An orderly end.
     package static let noError = HTTP2ErrorCode(rawValue: 0)

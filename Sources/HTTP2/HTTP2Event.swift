@@ -1,6 +1,6 @@
 package import NIOCore
 
-/// What received bytes mean, in the order of their frames.
+/// An event decoded from received bytes, in frame order.
 package enum HTTP2Event: Sendable {
     /// A request (on a server) or a response (on a client) began.
     case head(HTTP2StreamID, HTTP2Head)

@@ -20,7 +20,8 @@ struct HTTP2FieldRules {
         self.isRequest = isRequest
     }
 
-    /// Whether the block may go on with the field. No text is made of it, as this is asked for every field.
+    /// True if the field is valid at this point of the header block. No string is created, as this runs for every
+    /// field.
     mutating func accept(name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>) -> Bool {
         guard let first = name.first, nghttp2_check_header_value_rfc9113(value.baseAddress, value.count) != 0 else {
             return false
@@ -40,7 +41,7 @@ struct HTTP2FieldRules {
         return Self.equal(name, ":authority") && self.note(.authority)
     }
 
-    /// Whether a block that ends here has what it needs.
+    /// True if a header block ending here has the required pseudo-headers.
     var isComplete: Bool {
         guard self.isRequest else { return true }
         return self.seen.contains(.method) && self.seen.contains(.path) == self.seen.contains(.scheme)

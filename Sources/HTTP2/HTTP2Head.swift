@@ -12,7 +12,7 @@ package struct HTTP2Head: Hashable, Sendable {
     package var status = 0
     /// The other fields in order.
     package var fields: [HTTP2Field] = []
-    /// Whether fields were left out because together they exceed the configured limit.
+    /// True if fields were dropped because the header list exceeds the configured size limit.
     package var isOversized = false
 
     /// The head of a request.

@@ -4,7 +4,7 @@ struct HTTP2HeadBuilder {
     /// The last head that was finished.
     private var last = HTTP2Head()
     private var head = HTTP2Head()
-    /// How many fields are the last head's so far; `head` has none as long as all are.
+    /// The number of fields so far that match the previous head's; `head` has none as long as all match.
     private var sameCount = 0
     private var isSame = true
 

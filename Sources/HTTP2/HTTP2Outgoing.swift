@@ -3,11 +3,11 @@ internal import NIOCore
 /// The body of one stream on its way out: what nghttp2 asks for when the windows have room.
 final class HTTP2Outgoing {
     private var chunks = ChunkQueue()
-    /// Whether no more chunks will come.
+    /// True if no more chunks will come.
     private(set) var isEnded = false
     /// Fields to send after the last chunk.
     private(set) var trailers: [HTTP2Field] = []
-    /// Whether nghttp2 was told that there is nothing now and waits to be told otherwise.
+    /// True if the body is deferred: nghttp2 was told there is no data now and waits to be resumed.
     var isDeferred = false
 
     var bytes: Int { self.chunks.bytes }

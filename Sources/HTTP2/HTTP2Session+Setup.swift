@@ -47,7 +47,7 @@ extension HTTP2Session {
         max(8, 2 * configuration.headerBytesMax / FrameHeader.payloadBytesMax)
     }
 
-    /// What this side sends is its own responsibility; the peer's limit decides.
+    /// The local size limit on sent headers. They are this side's own responsibility; the peer's limit decides.
     private static let sentHeaderBytesMax = 1024 * 1024
 
     static func setting(_ id: nghttp2_settings_id, _ value: Int) -> nghttp2_settings_entry {

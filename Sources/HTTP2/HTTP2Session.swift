@@ -7,7 +7,7 @@ package import NIOCore
 /// After each call that may have something to send, take it with `nextOutput(upTo:)`, whose `sent` events, like all
 /// events, are then in `takeEvents()`.
 package struct HTTP2Session: ~Copyable {
-    /// Which side of the connection this is.
+    /// This endpoint's role: client or server.
     package enum Role: Hashable, Sendable {
         case client
         case server
@@ -74,7 +74,7 @@ package struct HTTP2Session: ~Copyable {
         try Self.check(Int32(clamping: result), "receive frames")
     }
 
-    /// What happened since the last call, in order.
+    /// Returns the events since the last call, in order.
     package mutating func takeEvents() -> [HTTP2Event] {
         var events: [HTTP2Event] = []
         swap(&events, &self.sink.events)
@@ -102,7 +102,7 @@ package struct HTTP2Session: ~Copyable {
         return self.sink.output.take()
     }
 
-    /// Whether neither side has anything more to say, so that the connection should be closed.
+    /// True if the session has nothing more to read or write, so the connection should be closed.
     package var isOver: Bool {
         nghttp2_session_want_read(self.owned.raw) == 0 && nghttp2_session_want_write(self.owned.raw) == 0
     }
@@ -110,7 +110,7 @@ package struct HTTP2Session: ~Copyable {
     /// The bytes of bodies that were given to it and wait for the peer's windows, or to be asked for.
     package var unsentBytes: Int { self.sink.unsentBytes }
 
-    /// What the peer did wrong, if it did and was told so.
+    /// The peer's protocol violation, if one occurred and was reported to it.
     package var violation: String? { self.sink.violation }
 
     // MARK: Streams

@@ -3,7 +3,7 @@ internal import NIOCore
 
 /// All that nghttp2's callbacks may touch: they copy what they are given here and decide nothing.
 final class HTTP2Sink {
-    /// What a callback tells nghttp2.
+    /// A callback's result for nghttp2.
     enum Verdict {
         case proceed
         case fail
@@ -11,9 +11,9 @@ final class HTTP2Sink {
 
     /// Data of fewer bytes is copied out of the input, so that a small chunk does not keep a large read alive.
     private static let sliceBytesMin = 512
-    /// What RFC 9113 §6.5.2 adds to the length of each field.
+    /// The per-field overhead in the header list size (RFC 9113 §6.5.2).
     private static let fieldOverheadBytes = 32
-    /// How many times the limit a head may be before it is not only refused but cut off.
+    /// The multiple of the header size limit above which a head is not only refused but cut off.
     private static let oversizeFactorMax = 16
     /// Up to which size a head is kept for the next one, which costs memory for as long as the connection lives.
     private static let modelBytesMax = 4096
@@ -33,7 +33,7 @@ final class HTTP2Sink {
     private var inputStart: UnsafePointer<UInt8>?
     private var head = HTTP2HeadBuilder()
     private var headBytes = 0
-    /// What the fields of the block at hand are held to, where nghttp2 does not hold them to all of HTTP.
+    /// The validation rules for the current header block, used when nghttp2 does not do full HTTP validation.
     private var rules: HTTP2FieldRules?
     private var controlFramesLeft: Int
 
@@ -140,7 +140,7 @@ final class HTTP2Sink {
         self.events.append(.settings(concurrentStreamsMax: concurrentStreamsMax.map { Int($0.value) }))
     }
 
-    /// Whether the block that is complete now breaks the rules as a whole.
+    /// True if the just completed header block is malformed as a whole.
     func isMalformed(_ frame: nghttp2_frame) -> Bool {
         guard UInt32(frame.hd.type) == NGHTTP2_HEADERS.rawValue, let rules = self.rules, !self.head.isOversized else {
             return false

@@ -2,8 +2,8 @@
 enum HeaderBlock {
     /// The longest string that nghttp2 takes (its `NGHTTP2_HD_MAX_NV`).
     static let stringBytesMax = 65_536
-    /// What stands for a longer one. It is itself too long for the dynamic table, as that one was: so the table is
-    /// emptied just the same (§4.4).
+    /// The placeholder for a longer string. Like the original, it is too large for the HPACK dynamic table, so the
+    /// table is emptied just the same (§4.4).
     private static let substitute = Self.string(of: [UInt8](repeating: UInt8(ascii: "a"), count: 8_192))
 
     /// The block with its overlong strings replaced; nil where it has none, or is no such block.

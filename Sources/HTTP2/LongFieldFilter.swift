@@ -14,11 +14,11 @@ struct LongFieldFilter {
     }
 
     private let heldBytesMax: Int
-    /// What is left of the frame at hand, or of the client's preface before all frames.
+    /// The bytes remaining of the current frame, or of the client connection preface before any frame.
     private var unread: Int
     /// The beginning of a frame's header, or the frames of a head that is not complete.
     private var held = ByteBuffer()
-    /// How much of what is held are whole frames of a head.
+    /// The number of buffered bytes that form complete frames of a header block.
     private var seenBytes = 0
     /// Nothing is held any more: nghttp2 will end the connection.
     private var isOff = false
@@ -57,7 +57,7 @@ struct LongFieldFilter {
         }
     }
 
-    /// How many bytes come before the next head that is to be held, or the beginning of a frame's header.
+    /// The number of bytes to pass on before the next header block to buffer, or before a partial frame header.
     private mutating func passFrames(of bytes: ByteBuffer) -> Int {
         guard self.seenBytes == 0 else { return 0 }
         var passed = 0
@@ -71,7 +71,8 @@ struct LongFieldFilter {
         }
     }
 
-    /// How long the head's frames are with which the bytes begin; nil as long as some are missing. Looks at each once.
+    /// The total length of the frames of the leading header block; nil while some are missing. Examines each frame
+    /// once.
     private mutating func headBytes(in bytes: ByteBuffer) -> Int? {
         guard let first = FrameHeader(bytes, at: bytes.readerIndex) else { return nil }
         while let frame = FrameHeader(bytes, at: bytes.readerIndex + self.seenBytes) {

@@ -9,7 +9,7 @@ typealias RSA = JWTKit.Insecure.RSA
 
 /// A public key that tokens of service accounts are verified with: RSA (RS256), or ECDSA on a curve of NIST.
 struct AccountPublicKey: Sendable {
-    /// What the key is of; its algorithm follows.
+    /// The key material, whose type determines the algorithm.
     enum Material: Sendable {
         case rsa(RSA.PublicKey)
         case p256(ES256PublicKey)

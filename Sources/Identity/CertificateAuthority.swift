@@ -6,7 +6,7 @@ internal import X509
 
 /// Issues certificates for keys of ECDSA P-256. A value: hold it where the key may be, pass `certificatePEM` elsewhere.
 package struct CertificateAuthority: Sendable {
-    /// What peers trust: the authority's own certificate, then those of others, as of authorities above it.
+    /// The CA bundle that peers trust: this CA's certificate, then others, such as those of its parent CAs.
     package let certificatePEM: String
     /// The authority's private key. Whoever has it can be anybody in the cluster.
     package let privateKeyPEM: String
@@ -89,15 +89,16 @@ package struct CertificateAuthority: Sendable {
         self.privateKeyPEM = try key.serializeAsPEM().pemString + "\n"
     }
 
-    /// What issued certificates name their authority by: what it calls itself, however it came to that.
+    /// The authority key identifier for issued certificates: the CA's own subject key identifier, however that was
+    /// derived.
     var identifier: SubjectKeyIdentifier {
         (try? self.issuer.extensions.subjectKeyIdentifier) ?? SubjectKeyIdentifier(hash: self.issuer.publicKey)
     }
 
-    /// Whether another authority vouches for this one, so that it cannot renew itself.
+    /// True for an intermediate CA, which cannot renew itself.
     package var isIntermediate: Bool { self.issuer.issuer != self.issuer.subject }
 
-    /// Whether `certificatePEM` goes up to an authority that vouches for itself: TLS trusts no other end of a chain.
+    /// True if `certificatePEM` includes a self-signed root CA: TLS accepts no other trust anchor.
     package var hasRoot: Bool { ([self.issuer] + self.others).contains { $0.issuer == $0.subject } }
 
     /// The first moment at which the authority's certificate is valid.

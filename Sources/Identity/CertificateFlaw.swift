@@ -2,7 +2,7 @@ package import Core
 internal import SwiftASN1
 internal import X509
 
-/// Why a certificate is to be issued anew.
+/// A reason to reissue a certificate.
 package enum CertificateFlaw: String, Hashable, Sendable {
     case missing = "a file is missing"
     case unreadable = "a file cannot be read, or the key is another certificate's"
@@ -18,7 +18,7 @@ package enum CertificateFlaw: String, Hashable, Sendable {
 extension CertificateAuthority {
     private static let clockSkewMax = Duration.seconds(86_400)
 
-    /// Why a certificate, which this authority issued for a profile, is to be issued anew; nil while it is good.
+    /// The reason to reissue a certificate that this CA issued for a profile; nil while it is good.
     package func flaw(of pair: KeyPair?, for profile: CertificateProfile, at now: Instant) -> CertificateFlaw? {
         guard let pair else { return .missing }
         guard let certificate = try? Certificate(pemEncoded: pair.certificatePEM),

@@ -1,4 +1,4 @@
-/// What a certificate shall say: its subject, its names, what it may be used for and how long it is valid.
+/// The template of a certificate: its subject, SANs, key usages and validity period.
 package struct CertificateProfile: Hashable, Sendable {
     /// A use that a certificate is limited to (RFC 5280 §4.2.1.12).
     package enum Usage: String, Hashable, Sendable, CaseIterable {
@@ -16,9 +16,9 @@ package struct CertificateProfile: Hashable, Sendable {
     package var ipAddresses: [String]
     /// The uses the certificate is limited to.
     package var usages: Set<Usage>
-    /// How long the certificate is valid, counted from the moment of issue.
+    /// The validity period, counted from the time of issue.
     package var validity: Duration
-    /// How far before the moment of issue the certificate becomes valid, so that a peer's late clock accepts it.
+    /// The backdating of `notBefore` from the time of issue, so that a peer with a slow clock accepts the certificate.
     package var backdate: Duration
 
     /// Describes a certificate.

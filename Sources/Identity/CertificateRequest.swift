@@ -13,7 +13,7 @@ package struct CertificateRequest: Sendable {
     package let dnsNames: [String]
     /// The IP addresses that are asked for.
     package let ipAddresses: [String]
-    /// Whether names of other forms (mail addresses, URIs) are asked for.
+    /// True if SANs of other types (email addresses, URIs) are requested.
     package let hasOtherNames: Bool
     let request: CertificateSigningRequest
 

@@ -24,8 +24,8 @@ package struct ClientCertificateVerifier: Sendable {
         }
     }
 
-    /// What the certificate says of its holder; nil when nobody vouches for it, or not at this time, or not as a
-    /// client's.
+    /// Verifies a client certificate and returns its identity; nil if it is untrusted, not valid at this time, or not
+    /// for client authentication.
     package func verify(der: [UInt8], at now: Instant) -> PeerCertificate? {
         guard let vouched = self.vouched.find(der: der) ?? self.vouchedFor(der: der) else { return nil }
         let peer = vouched.holder
@@ -33,7 +33,7 @@ package struct ClientCertificateVerifier: Sendable {
         return vouched.authorities.contains { $0.contains(now) } ? peer : nil
     }
 
-    /// What the certificate says, if some of the authorities signed it.
+    /// The parsed certificate, if one of the CAs signed it.
     private func vouchedFor(der: [UInt8]) -> VouchedCertificates.Entry? {
         guard let certificate = try? Certificate(derEncoded: der), let peer = try? PeerCertificate(der: der) else {
             return nil

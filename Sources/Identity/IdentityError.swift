@@ -1,4 +1,4 @@
-/// What can go wrong with keys, certificates, tokens and kubeconfig files.
+/// An error with keys, certificates, tokens or kubeconfig files.
 ///
 /// Secrets never appear in `message`: it names the operation and the object only.
 package struct IdentityError: Error, Sendable, CustomStringConvertible {

@@ -7,7 +7,7 @@ extension Kubeconfig {
         package var certificateAuthorityPEM: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
-        /// Whether to trust any server.
+        /// True if the server's certificate is not verified.
         package var insecureSkipTLSVerify: Bool
         /// The client's certificate and key.
         package var clientKeyPair: KeyPair?

@@ -3,7 +3,7 @@ internal import Yams
 
 /// A kubeconfig file: clusters, users, and the contexts that pair them. Reads and writes what kubectl does.
 package struct Kubeconfig: Hashable, Sendable {
-    /// How to reach a cluster and whom to trust there.
+    /// A kubeconfig `cluster` entry: the server's address and the CA to trust.
     package struct Cluster: Hashable, Sendable {
         /// The API server's URL.
         package var server: String
@@ -13,7 +13,7 @@ package struct Kubeconfig: Hashable, Sendable {
         package var certificateAuthorityPath: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
-        /// Whether to trust any server.
+        /// True if the server's certificate is not verified.
         package var insecureSkipTLSVerify = false
 
         /// Describes a cluster.
@@ -23,7 +23,7 @@ package struct Kubeconfig: Hashable, Sendable {
         }
     }
 
-    /// How to prove who one is.
+    /// A kubeconfig `user` entry: the client's credentials.
     package struct User: Hashable, Sendable {
         /// The client certificate, as PEM text.
         package var clientCertificatePEM: String?

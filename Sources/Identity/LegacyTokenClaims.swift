@@ -1,4 +1,4 @@
-/// What the token in a secret of type `kubernetes.io/service-account-token` says. It never expires.
+/// The claims of a legacy token in a Secret of type `kubernetes.io/service-account-token`. It never expires.
 package struct LegacyTokenClaims: Hashable, Sendable {
     /// The service account's namespace.
     package var namespace: String

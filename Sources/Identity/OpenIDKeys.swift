@@ -18,7 +18,7 @@ package struct OpenIDKeys: Sendable {
         }
     }
 
-    /// Whether one of the keys has signed the token. Times, issuer and audience are for the caller to check.
+    /// True if one of the keys verifies the token's signature. The caller must check times, issuer and audience.
     package func hasSigned(_ token: String) async -> Bool {
         (try? await self.keys.verify(token, as: AnyPayload.self)) != nil
     }

@@ -4,8 +4,7 @@ internal import Foundation
 internal import SwiftASN1
 internal import X509
 
-/// What a certificate says about its holder.
-/// Whether it is to be believed (chain, signature, time) was for TLS to check.
+/// The identity in a peer's certificate. Verifying it (chain, signature, validity period) was up to TLS.
 package struct PeerCertificate: Hashable, Sendable {
     /// The subject's common name: the user's name. Empty when the subject has none.
     package let commonName: String
@@ -19,9 +18,9 @@ package struct PeerCertificate: Hashable, Sendable {
     package let notBefore: Instant
     /// The last moment of validity.
     package let notAfter: Instant
-    /// Whether it may be used to prove a client.
+    /// True if it may be used for client authentication.
     package let allowsClient: Bool
-    /// Whether it may be used to prove a server.
+    /// True if it may be used for server authentication.
     package let allowsServer: Bool
     /// The SHA-256 digest of its DER encoding, in hexadecimal.
     package let fingerprint: String
@@ -49,7 +48,7 @@ package struct PeerCertificate: Hashable, Sendable {
         }
     }
 
-    /// Whether the certificate is within its validity at `now`.
+    /// True if the certificate is within its validity period at `now`.
     package func isValid(at now: Instant) -> Bool {
         self.notBefore <= now && now <= self.notAfter
     }

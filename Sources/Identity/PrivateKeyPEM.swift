@@ -4,7 +4,7 @@ internal import SwiftASN1
 /// Writes private keys of ECDSA P-256 in their own form (SEC 1, RFC 5915), as kubeadm does: some clients, fabric8's for
 /// Java among them, take what is in PKCS #8 for RSA.
 enum PrivateKeyPEM {
-    /// What stands before the secret: a sequence of the version, 1, and a string of 32 bytes.
+    /// The DER prefix before the private key: a SEQUENCE of the version, 1, and a 32-byte OCTET STRING.
     private static let head: [UInt8] = [0x30, 0x77, 0x02, 0x01, 0x01, 0x04, 0x20]
     /// Between the secret and the public key: the curve's identifier, and a string of 65 bytes.
     private static let middle: [UInt8] = [

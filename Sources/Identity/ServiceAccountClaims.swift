@@ -1,6 +1,6 @@
 package import Core
 
-/// What a service account's token says: who it is, for whom it is meant, how long it holds, and what it is bound to.
+/// The claims of a service account token: subject, audiences, lifetime and bound object.
 package struct ServiceAccountClaims: Hashable, Sendable {
     /// An object that the token dies with.
     package struct Reference: Hashable, Sendable, Codable {
@@ -18,7 +18,7 @@ package struct ServiceAccountClaims: Hashable, Sendable {
 
     /// The cluster's issuer URL.
     package var issuer: String
-    /// Whom the token is meant for; never empty.
+    /// The token's audiences (`aud`); never empty.
     package var audiences: [String]
     /// The service account's namespace.
     package var namespace: String
@@ -32,9 +32,9 @@ package struct ServiceAccountClaims: Hashable, Sendable {
     package var secret: Reference?
     /// The token's own identity.
     package var tokenID: String
-    /// When it was issued; it is valid from then on.
+    /// The time of issue (`iat`), from which the token is valid.
     package var issuedAt: Instant
-    /// When it ends.
+    /// The expiry time (`exp`).
     package var expiresAt: Instant
 
     /// Makes the claims of one token.

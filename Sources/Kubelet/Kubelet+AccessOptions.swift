@@ -1,22 +1,23 @@
 extension Kubelet {
-    /// Who may ask the kubelet's server, with the defaults of Kubernetes' configuration file.
+    /// Authentication and authorization for the kubelet's server, with the defaults of Kubernetes'
+    /// KubeletConfiguration.
     package struct AccessOptions: Sendable {
-        /// How requests are decided on.
+        /// The authorization mode.
         package enum Authorization: String, Sendable, CaseIterable {
             case alwaysAllow = "AlwaysAllow"
             case webhook = "Webhook"
         }
 
-        /// Whether requests without credentials are somebody's: `system:anonymous`.
+        /// True if requests without credentials are accepted as `system:anonymous`.
         package var allowsAnonymous = false
-        /// Whether the API server is asked about bearer tokens.
+        /// True if bearer tokens are authenticated through the API server (TokenReview).
         package var reviewsTokens = true
-        /// How long an answer about a token holds.
+        /// Cache TTL of token authentication results.
         package var tokenLifetime = Duration.seconds(120)
         package var authorization = Authorization.webhook
-        /// How long a yes holds,
+        /// Cache TTL of authorization decisions that allow a request.
         package var allowedLifetime = Duration.seconds(300)
-        /// and how long a no.
+        /// Cache TTL of authorization decisions that deny a request.
         package var deniedLifetime = Duration.seconds(30)
 
         package init() {}

@@ -10,25 +10,25 @@ extension Kubelet {
         package var nodeIPs: [String]
         /// The runtime's socket.
         package var runtimeSocketPath: String
-        /// Where pods' volumes and files are kept.
+        /// The root directory for pod volumes and files.
         package var rootDirectory = "/var/lib/martlet/kubelet"
-        /// Where containers' logs are kept.
+        /// The directory for container logs.
         package var podLogsDirectory = "/var/log/pods"
         /// Manifests of static pods; nil for none.
         package var podManifestPath: String?
-        /// What pods with the policy `ClusterFirst` resolve names with.
+        /// The DNS servers of pods with the `ClusterFirst` DNS policy.
         package var clusterDNS: [String] = ["10.96.0.10"]
         /// The cluster's domain.
         package var clusterDomain = "cluster.local"
         /// The host's resolver configuration, which pods of the policy `Default` share.
         package var resolvConfPath = "/etc/resolv.conf"
-        /// Whether the kubelet makes the node's object where there is none.
+        /// True if the kubelet registers the Node object when there is none.
         package var registersNode = true
         /// Labels to register the node with, beside its own.
         package var nodeLabels: [String: String] = [:]
         /// Taints to register the node with.
         package var nodeTaints: [CoreV1.Taint] = []
-        /// What the cloud calls the machine; empty for nothing.
+        /// The cloud provider's ID for the machine; empty for none.
         package var providerID = ""
         /// The port that tells anybody whether the kubelet lives; nil for none.
         package var healthzPort: Int?
@@ -40,63 +40,63 @@ extension Kubelet {
         package var address = "0.0.0.0"
         /// The serving certificate; without it, what `certificateDirectory` has.
         package var serverCertificate: RenewableCertificate?
-        /// Where the kubelet keeps certificates that it got or made itself; nil makes none.
+        /// The directory for certificates that the kubelet obtained or generated; if nil, it generates none.
         package var certificateDirectory: String?
-        /// Whether the server's certificate comes from the API server, and is renewed before it lapses.
+        /// True if the serving certificate is requested from the API server and rotated before it expires.
         package var requestsServerCertificate = false
         /// The authority whose clients the server knows, PEM; nil knows none.
         package var clientCAPEM: String?
-        /// Who may ask the server.
+        /// Authentication and authorization for the kubelet's server.
         package var access = AccessOptions()
         /// Pods at a time, as the node tells the scheduler.
         package var maxPods = 110
         /// A log that grows larger is set aside.
         package var logMaxBytes: Int64 = 10 << 20
-        /// How many files of one log are kept.
+        /// The number of log files kept per container.
         package var logMaxFiles = 5
         /// The control group that `kubepods`, the one of all pods, is in.
         package var cgroupRoot = "/"
-        /// Whether pods have control groups, by their classes; otherwise the runtime puts their containers where it
-        /// likes, or all into `cgroupRoot`.
+        /// True if pods get cgroups by QoS class; otherwise the runtime places their containers where it likes, or all
+        /// in `cgroupRoot`.
         package var groupsPods = true
-        /// Who makes control groups, unless the runtime says so itself.
+        /// The cgroup driver, unless the runtime reports its own.
         package var cgroupDriver = CgroupDriver.cgroupfs
-        /// Whether containers and pods are held to their limits of CPU time.
+        /// True if the CPU limits of containers and pods are enforced.
         package var enforcesCPULimits = true
         /// Processes and threads that one pod may have; none of its own for -1.
         package var podProcessesMax: Int64 = -1
 
-        /// What of the node is kept from pods for the system: `cpu`, `memory`, `ephemeral-storage`, `pid`.
+        /// Resources reserved for the system: `cpu`, `memory`, `ephemeral-storage`, `pid`.
         package var systemReserved: [String: Quantity] = [:]
-        /// What of the node is kept from pods for its own programs.
+        /// Resources reserved for the node's Kubernetes daemons.
         package var kubeReserved: [String: Quantity] = [:]
-        /// Who is held to their part of the node.
+        /// Node allocatable enforcement: the groups that are limited to their share of the node.
         package var nodeEnforcement: Set<NodeEnforcement> = [.pods]
         /// The control group of the system; needed to enforce what is reserved for it.
         package var systemReservedCgroup = ""
         /// The control group of the node's own programs.
         package var kubeReservedCgroup = ""
-        /// Which CPUs are kept; nil chooses as many as are reserved.
+        /// The reserved CPU set; nil picks as many CPUs as are reserved.
         package var reservedCPUs: CPUSet?
-        /// Whether containers of the class Guaranteed that ask for whole CPUs get them for themselves.
+        /// True for the static CPU manager policy: Guaranteed containers that request whole CPUs get them exclusively.
         package var givesOutCPUs = false
-        /// How often containers are put back to their CPUs.
+        /// Interval at which the CPU manager reconciles containers' cpusets.
         package var cpuManagerReconcilePeriod = Duration.seconds(10)
-        /// How far what a container gets has to come from the same NUMA nodes.
+        /// The Topology Manager policy: the NUMA alignment required of a container's resources.
         package var topologyPolicy = TopologyPolicy.none
-        /// Whose resources are looked at together for that.
+        /// The Topology Manager scope: resources are aligned per container or per pod.
         package var topologyScope = TopologyPolicy.Scope.container
-        /// Whether the runtime's system call filter (seccomp) applies to containers that name none.
+        /// True if the runtime's default seccomp profile applies to containers that specify none.
         package var filtersAllCalls = false
         /// Kernel parameters that pods may set beside the safe ones, as in `kernel.msg*` and `net.core.somaxconn`.
         package var allowedUnsafeSysctls: [String] = []
-        /// When pods must go for the node's sake.
+        /// The thresholds for node-pressure eviction.
         package var evictionThresholds = EvictionThreshold.defaults
-        /// How long the node calls itself short after it no longer is.
+        /// The time for which a node pressure condition stays set after the pressure has ended.
         package var evictionPressureTransitionPeriod = Duration.seconds(300)
         /// The longest grace of a pod that goes for a soft threshold.
         package var evictionMaxPodGraceSeconds: Int64 = 0
-        /// How long pods have when the machine shuts down, by priority, the lowest first; none leaves them to it.
+        /// The grace periods for graceful node shutdown, by pod priority, lowest first; empty disables it.
         package var shutdownPeriods: [ShutdownPeriod] = []
         /// Unused images go when their disk is as full as this, in percent,
         package var imageHighThresholdPercent = 85
@@ -105,7 +105,7 @@ extension Kubelet {
         /// and only those that have been here as long as this.
         package var imageAgeMin = Duration.seconds(120)
 
-        /// What is switched on of what Kubernetes 1.32 leaves off.
+        /// The feature gates enabled beyond the defaults of Kubernetes 1.32.
         package var features = FeatureGates()
 
         /// A configuration with the usual choices for everything else.

@@ -16,7 +16,7 @@ final class KubeletSession: Sendable {
     private let machine: MachineFacts
     private let runtimeVersion: String
 
-    /// What needs an API server.
+    /// The components that need an API server.
     private struct ClusterParts: Sendable {
         var client: KubernetesClient
         var api: APICluster
@@ -214,7 +214,7 @@ final class KubeletSession: Sendable {
         }
     }
 
-    /// How long the machine's shutdown is to be held up; nil when it is not.
+    /// The time for which node shutdown is inhibited; nil if it is not.
     private var shutdownDelay: Duration? {
         let periods = self.context.configuration.shutdownPeriods
         return periods.isEmpty ? nil : periods.reduce(.zero) { $0 + $1.duration }

@@ -1,6 +1,6 @@
-/// How the host's control groups are mounted.
+/// The mount layout of the host's cgroups.
 package struct CgroupLayout: Hashable, Sendable {
-    /// Which versions carry the controllers.
+    /// The cgroup versions that hold the controllers.
     package enum Mode: String, Sendable {
         /// Version 1 only.
         case legacy
@@ -41,10 +41,10 @@ package struct CgroupLayout: Hashable, Sendable {
         self.init(mode: mode, unified: unified, controllers: controllers)
     }
 
-    /// Whether the tree of version 2 has the controllers.
+    /// True if the controllers are in the unified (cgroup v2) hierarchy.
     package var isUnified: Bool { self.mode == .unified }
 
-    /// Whether a controller is there.
+    /// True if the controller is available.
     package func has(controller: String) -> Bool {
         guard self.isUnified, let unified = self.unified else { return self.controllers[controller] != nil }
         return (Files.line(unified + "/cgroup.controllers") ?? "").split(separator: " ").contains { $0 == controller }

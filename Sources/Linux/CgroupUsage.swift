@@ -1,4 +1,4 @@
-/// What a control group has used and uses, read at one moment; zero where the host does not tell.
+/// A snapshot of a cgroup's cumulative and current usage; zero where the host reports none.
 package struct CgroupUsage: Hashable, Sendable {
     package var cpuNanoseconds: UInt64 = 0
     package var memoryBytes: UInt64 = 0
@@ -44,7 +44,7 @@ package struct CgroupUsage: Hashable, Sendable {
         self.processes = number("pids", "pids.current") ?? 0
     }
 
-    /// How many processes of a group the kernel has ended because its memory was used up.
+    /// The number of OOM kills in a cgroup.
     package static func outOfMemoryKills(group: String, layout: CgroupLayout) -> UInt64 {
         guard let directory = layout.directory(group, controller: "memory") else { return 0 }
         return Self.table(directory + (layout.isUnified ? "/memory.events" : "/memory.oom_control"))["oom_kill"] ?? 0

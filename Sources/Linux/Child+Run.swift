@@ -1,7 +1,7 @@
 internal import Glibc
 
 extension Child {
-    /// What a finished program left.
+    /// The exit status and output of a finished program.
     package struct Outcome: Sendable {
         /// The exit code, or 128 + the number of the signal that ended it.
         package var status: Int32
@@ -30,7 +30,8 @@ extension Child {
         return Outcome(status: try Self.wait(pid: pid), output: exchange.output)
     }
 
-    /// When this returns only the exchange holds our ends, and nobody here the child's: so closing means the end.
+    /// Starts the child with pipes. On return only the exchange holds our ends and nobody here holds the child's, so
+    /// closing gives EOF.
     private func startPiped(input bytes: [UInt8]) throws(SyscallError) -> (pid: Int32, exchange: PipeExchange) {
         let input = try Descriptor.pipe()
         let output = try Descriptor.pipe()

@@ -12,7 +12,7 @@ package struct Child {
     package var directory: String?
     /// Standard input, output and error; nil: `/dev/null`. None may be below 3.
     package var standard: (input: Descriptor?, output: Descriptor?, error: Descriptor?)
-    /// Whether it leads a session of its own.
+    /// True if the child leads a new session (setsid(2)).
     package var newSession: Bool
 
     package init(

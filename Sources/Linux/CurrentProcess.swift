@@ -23,7 +23,7 @@ package enum CurrentProcess {
         for number: Int32 in 0...2 { _ = dup2(descriptor.number, number) }
     }
 
-    /// What `ps` shows (at most 15 bytes).
+    /// Sets the process name that `ps` shows (at most 15 bytes).
     package static func setName(_ name: String) { _ = martlet_set_name(name) }
 
     /// The value of an environment variable.
@@ -40,7 +40,7 @@ package enum CurrentProcess {
         return result
     }
 
-    /// Whether it has the capability to mount, CAP_SYS_ADMIN, which root lacks in many containers.
+    /// True if the process has CAP_SYS_ADMIN, which mounting needs and root lacks in many containers.
     package static var mayMount: Bool {
         let lines = Files.line("/proc/self/status")?.split(separator: "\n") ?? []
         guard let digits = lines.first(where: { $0.hasPrefix("CapEff:") })?.split(separator: "\t").last,

@@ -156,7 +156,7 @@ package final class Descriptor: Sendable {
         return Int64(status.st_size)
     }
 
-    /// Where the kernel says the file is now.
+    /// The file's current path, according to the kernel.
     package var path: String? { Files.linkTarget("/proc/self/fd/\(self.number)") }
 
     /// The two ends of a new pipe.

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// What a directory tree takes on its disk.
+/// The disk usage of a directory tree.
 package struct DirectoryUsage: Hashable, Sendable {
     /// Blocks in use, so a sparse file counts what is written of it.
     package var bytes: Int64 = 0
@@ -10,7 +10,7 @@ package struct DirectoryUsage: Hashable, Sendable {
     /// No usage.
     package init() {}
 
-    /// How many directories are open at once.
+    /// The maximum number of directories open at once.
     private static let openMax = 64
 
     /// A directory whose parts are being measured.

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// What lstat(2) tells of a file.
+/// A file's metadata from lstat(2).
 package struct FileStatus: Hashable, Sendable {
     package var kind: Files.Kind
     /// The permission bits, set-user-id and the like included.

@@ -1,4 +1,4 @@
-/// How full a file system is (statfs(2)).
+/// The usage of a file system (statfs(2)).
 package struct FileSystemUsage: Hashable, Sendable {
     /// The kernel's magic number for its type.
     package var type: Int64
@@ -15,8 +15,7 @@ package struct FileSystemUsage: Hashable, Sendable {
         self.inodesFree = inodesFree
     }
 
-    /// Whether a program that writes a few small files may find no room for them. Some file systems do not count
-    /// inodes.
+    /// True if even a few small files may not fit. Some file systems do not count inodes.
     package var isFull: Bool { self.availableBytes < 1 << 20 || (self.inodes > 0 && self.inodesFree < 64) }
 
     /// The type of a mounted namespace handle (`NSFS_MAGIC`).

@@ -1,8 +1,8 @@
 internal import Glibc
 
 extension Files {
-    /// How many directories are open at once while a tree is removed. What lies deeper is moved up first, so that no
-    /// depth uses up the stack or the descriptors.
+    /// The maximum number of open directories while a tree is removed. Deeper subtrees are moved up first, so that no
+    /// depth exhausts the stack or the descriptors.
     private static let openMax = 64
 
     /// Removes a directory with everything in it, following no link and crossing no mount point: what is mounted inside

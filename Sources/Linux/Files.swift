@@ -2,7 +2,7 @@ internal import Glibc
 
 /// Small whole-file operations, blocking.
 package enum Files {
-    /// What a path is, not following a final link.
+    /// The file type of a path, without following a final symlink.
     package enum Kind: Sendable {
         case file, directory, link, other
     }
@@ -105,7 +105,7 @@ package enum Files {
         try FileName.all(in: directory).map(\.text).sorted()
     }
 
-    /// What a path is; nil when there is nothing.
+    /// The file type of a path; nil if it does not exist.
     package static func kind(of path: String) -> Kind? {
         var status = stat()
         guard lstat(path, &status) == 0 else { return nil }
@@ -117,7 +117,7 @@ package enum Files {
         }
     }
 
-    /// Whether there is something, following links.
+    /// True if the path exists, following symlinks.
     package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
 
     /// Device and inode, which name a file as long as it is open or linked.
@@ -134,7 +134,7 @@ package enum Files {
         return (UInt64(status.st_dev), UInt64(status.st_ino))
     }
 
-    /// What a symbolic link says; nil when it is none.
+    /// The target of a symlink; nil if the path is not one.
     package static func linkTarget(_ path: String) -> String? {
         withUnsafeTemporaryAllocation(of: CChar.self, capacity: Int(PATH_MAX)) { buffer -> String? in
             guard let start = buffer.baseAddress else { return nil }

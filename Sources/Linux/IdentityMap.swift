@@ -1,4 +1,4 @@
-/// Which ids of the host stand for those inside of a user namespace (user_namespaces(7)).
+/// The ID mapping between a user namespace and the host (user_namespaces(7)).
 package struct IdentityMap: Hashable, Sendable {
     /// Ids that follow one another on both sides.
     package struct Range: Hashable, Sendable {

@@ -2,7 +2,7 @@
 package struct Mount: Hashable, Sendable {
     /// A device, a directory, or a word for file systems without one.
     package var source: String
-    /// Where it goes.
+    /// The mount point.
     package var target: String
     /// The file system's type; empty for a bind mount or a change of propagation.
     package var type: String

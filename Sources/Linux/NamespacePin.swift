@@ -43,7 +43,7 @@ package struct NamespacePin: Hashable, Sendable {
         }
     }
 
-    /// Which namespaces, and the existing empty files that their handles are bound over, in this order.
+    /// The namespaces to pin, in order, each with the existing empty file that its handle is bind-mounted over.
     package var targets: [(kind: Kind, path: String)] {
         Kind.allCases.compactMap { kind in self.paths[kind].map { (kind, $0) } }
     }

@@ -2,7 +2,7 @@ internal import Glibc
 
 /// Asks the kernel by netlink(7), without a process: what links, addresses and nftables rules there are.
 package enum Netlink {
-    /// Whom to ask.
+    /// A netlink protocol family.
     package enum Family: Int32, Sendable {
         /// rtnetlink(7).
         case route = 0
@@ -19,7 +19,7 @@ package enum Netlink {
     private static let (error, done): (UInt16, UInt16) = (2, 3)
     private static let attemptsMax = 5
 
-    /// What each answer to a request holds: a fixed part as the family has it, then attributes.
+    /// Sends a request and returns the payload of each reply: the family's fixed header, then attributes.
     /// - Parameters:
     ///   - isDump: all objects are asked for; otherwise there is one answer.
     ///   - body: the request's own fixed part and attributes.
@@ -124,7 +124,7 @@ package enum Netlink {
 
 /// The attributes in a netlink message: length, type, value, each padded to four bytes.
 package struct NetlinkAttributes: Sequence, IteratorProtocol {
-    /// What is still to be read.
+    /// The unread bytes.
     package private(set) var bytes: ArraySlice<UInt8>
 
     /// The attributes that begin here.

@@ -1,15 +1,15 @@
 internal import CLinux
 
-/// What one network interface has carried since it was made.
+/// The traffic counters of one network interface since its creation.
 package struct NetworkCounters: Hashable, Sendable {
-    /// What went one way.
+    /// The counters for one direction, receive or transmit.
     package struct Direction: Hashable, Sendable {
         package var bytes: UInt64
         package var packets: UInt64 = 0
         package var errors: UInt64
         package var drops: UInt64 = 0
 
-        /// What is not known is 0.
+        /// Sets the remaining, unknown counters to 0.
         package init(bytes: UInt64, errors: UInt64) {
             self.bytes = bytes
             self.errors = errors

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// How a file is opened: the flags of open(2).
+/// The flags of open(2).
 package struct OpenFlags: OptionSet, Sendable {
     package let rawValue: Int32
 

@@ -2,7 +2,7 @@ internal import Glibc
 
 /// Waits for any of several descriptors (poll(2)); for programs of one thread.
 package struct Poller {
-    /// What a descriptor is ready for. An error or hang-up counts as readable, so that a read finds it.
+    /// The poll events that a descriptor is ready for. An error or hang-up counts as readable, so that a read finds it.
     package struct Readiness: OptionSet, Sendable {
         package let rawValue: UInt8
         package init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -34,7 +34,7 @@ package struct Poller {
         return Int(count)
     }
 
-    /// What the last wait found at a position.
+    /// The readiness that the last wait reported at a position.
     package func readiness(at position: Int) -> Readiness {
         let events = Int32(self.requests[position].revents)
         var result: Readiness = []
@@ -45,7 +45,7 @@ package struct Poller {
 }
 
 extension Descriptor {
-    /// Whether a read would find something now: bytes, or the end.
+    /// True if a read would not block: there is data, or EOF.
     package var isReadable: Bool {
         var poller = Poller()
         _ = poller.add(self, for: .reading)

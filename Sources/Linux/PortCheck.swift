@@ -2,13 +2,13 @@ internal import Glibc
 
 /// Tries whether a server could listen at a port.
 package enum PortCheck {
-    /// How a port is used.
+    /// A port's transport protocol.
     package enum Transport: String, CaseIterable, Sendable {
         case tcp
         case udp
     }
 
-    /// Why nobody can listen there.
+    /// The reason why a port cannot be bound.
     package enum Problem: Equatable, Sendable, CustomStringConvertible {
         /// By whom, as far as `/proc` tells.
         case taken(port: Int, by: PortHolder?)

@@ -10,7 +10,7 @@ package struct PortHolder: Hashable, Sendable, CustomStringConvertible {
         self.program = program
     }
 
-    /// Who listens at a port, at whatever address; nil where nobody does, or who does cannot be seen from here.
+    /// Finds the process listening on a port, at any address; nil if there is none or it is not visible from here.
     package static func find(_ transport: PortCheck.Transport, port: Int) -> PortHolder? {
         let tables = [transport.rawValue, transport.rawValue + "6"].compactMap { Files.line("/proc/net/\($0)") }
         let sockets = Set(tables.flatMap { Self.sockets(transport, port: port, in: $0) })

@@ -28,7 +28,7 @@ package struct ProcessHandle: Sendable {
         return poller.readiness(at: position).contains(.reading)
     }
 
-    /// When a process started, in the kernel's ticks since boot: with its id this names it for good.
+    /// A process's start time in clock ticks since boot; together with the PID it identifies the process uniquely.
     package static func startTime(ofPID pid: Int32) -> UInt64? {
         guard let line = Files.line("/proc/\(pid)/stat"), let end = line.lastIndex(of: ")") else { return nil }
         // Field 22, counted from 1; the name before it may hold spaces.

@@ -25,13 +25,13 @@ package struct SyscallError: Error, Hashable, Sendable, CustomStringConvertible 
 }
 
 extension SyscallError {
-    /// Whether the object was not there.
+    /// True for `ENOENT`: the object does not exist.
     package var isNotFound: Bool { self.errno == ErrorNumber.noEntry }
-    /// Whether the object was there already.
+    /// True for `EEXIST`: the object already exists.
     package var isExisting: Bool { self.errno == ErrorNumber.exists }
-    /// Whether the disk, or the caller's part of it, is full.
+    /// True if the disk is full (`ENOSPC`) or the caller's quota is exceeded (`EDQUOT`).
     package var isForLackOfSpace: Bool { self.errno == ErrorNumber.noSpace || self.errno == ErrorNumber.quota }
-    /// Whether the call would have had to wait.
+    /// True for `EAGAIN`: the call would have blocked.
     package var wouldBlock: Bool { self.errno == ErrorNumber.again }
 }
 

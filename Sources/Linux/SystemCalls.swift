@@ -1,5 +1,5 @@
-/// What the node asks of the kernel with privilege, behind one protocol: the runtime is given `LinuxSystemCalls`, its
-/// unit tests a recording double.
+/// The node's privileged system calls, behind one protocol: the runtime is given `LinuxSystemCalls`, its unit tests a
+/// recording double.
 ///
 /// All calls block for as long as the kernel takes; callers on the cooperative pool or an event loop go through a
 /// thread of their own.

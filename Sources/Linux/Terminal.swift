@@ -14,7 +14,7 @@ package enum Terminal {
         }
     }
 
-    /// Whether a descriptor is a terminal.
+    /// True if the descriptor is a terminal.
     package static func isTerminal(_ number: Int32) -> Bool { isatty(number) == 1 }
 
     /// The size of a terminal; nil for what is none.

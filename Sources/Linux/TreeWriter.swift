@@ -6,7 +6,7 @@ internal import Glibc
 /// Every parent directory is opened with `RESOLVE_IN_ROOT`, and its last component is never followed, so neither `..`,
 /// an absolute link nor a link that an earlier entry planted leads outside. Not for several threads at once.
 package struct TreeWriter {
-    /// What an entry carries beside its content.
+    /// An entry's file metadata.
     package struct Attributes: Sendable {
         /// Permission, set-id and sticky bits.
         package var mode: UInt32

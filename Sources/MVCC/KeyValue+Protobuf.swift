@@ -1,7 +1,7 @@
 // The protobuf form of mvccpb.KeyValue, written by hand because each put and each read passes through it:
 //   1 key (bytes)  2 create_revision  3 mod_revision  4 version (varints)  5 value (bytes)  6 lease (varint)
 extension KeyValue {
-    /// How many bytes the protobuf encoding has.
+    /// The size of the protobuf encoding in bytes.
     package var encodedCount: Int {
         Self.size(self.key) + Self.size(self.value) + Self.size(self.createRevision) + Self.size(self.modRevision)
             + Self.size(self.version) + Self.size(self.lease)
@@ -41,7 +41,8 @@ extension KeyValue {
         }
     }
 
-    /// Where the encoding that starts at `offset` has the value, an empty place if there is none; nil if it is broken.
+    /// The byte range of the value in the encoding that starts at `offset`; empty if there is no value, nil if the
+    /// encoding is malformed.
     static func valuePlace(encoded bytes: Span<UInt8>, from offset: Int) -> Range<Int>? {
         var reader = ProtobufReader(position: offset)
         while reader.position < bytes.count {

@@ -1,4 +1,4 @@
-/// Why a request can not be evaluated. Nothing has been changed when it is thrown, save for `.storage`.
+/// An error from evaluating a request. Nothing has been changed when it is thrown, except for `.storage`.
 package struct MVCCError: Error, Sendable {
     /// The kind of refusal.
     package enum Code: String, Sendable, CaseIterable {
@@ -16,9 +16,9 @@ package struct MVCCError: Error, Sendable {
         case noSpace
         /// An alarm says that members' states differ.
         case corruptCluster
-        /// What is stored is not what was written.
+        /// The stored data is corrupt.
         case corrupt
-        /// What is stored of one key is not what was written; all else can be read.
+        /// The stored data of one key is corrupt; everything else is readable.
         case damaged
         /// The storage below failed; see `cause`.
         case storage
@@ -26,7 +26,7 @@ package struct MVCCError: Error, Sendable {
 
     /// The kind of refusal.
     package var code: Code
-    /// What is refused.
+    /// A description of the rejected request.
     package var message: String
     /// With `.storage`: what happened below.
     package var cause: (any Error)?

@@ -1,4 +1,4 @@
-/// When a change happened: `main` counts transactions, `sub` the changes within one.
+/// The MVCC revision of a change: `main` counts transactions, `sub` the changes within one.
 package struct Revision: Comparable, Hashable, Sendable {
     /// The store's revision after the transaction.
     package var main: Int64

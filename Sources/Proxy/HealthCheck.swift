@@ -1,4 +1,5 @@
-/// What a load balancer is told that asks whether this node has endpoints of a service whose traffic stays on the node.
+/// The health check response that tells a load balancer whether this node has endpoints of a Service with
+/// `externalTrafficPolicy: Local`.
 struct HealthCheck: Hashable, Sendable {
     var namespace: String
     var service: String

@@ -10,11 +10,11 @@ internal import Transport
 final class HealthCheckServers: Sendable {
     private struct State {
         var checks: [UInt16: HealthCheck] = [:]
-        /// What ends the servers that there are, by their ports.
+        /// The stop signals of the running servers, by port.
         var ends: [UInt16: AsyncStream<Void>.Continuation] = [:]
     }
 
-    /// How long to wait when somebody else has a port.
+    /// The retry delay when a port is in use.
     private static let retryDelay = Duration.seconds(5)
 
     private let logger: Logger

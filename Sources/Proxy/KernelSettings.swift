@@ -12,7 +12,7 @@ package enum KernelSettings {
         ("/proc/sys/net/ipv4/conf/all/route_localnet", "1"),
     ]
 
-    /// What is not as services need it and cannot be changed, as where `/proc/sys` is read-only.
+    /// The sysctls that are wrong for Services and cannot be changed, as when `/proc/sys` is read-only.
     package static func fixed() -> [String] {
         self.needed.filter { Self.read($0.path) != $0.value && access($0.path, W_OK) != 0 }
             .map { "\($0.path) is not \($0.value), and cannot be written" }
@@ -30,7 +30,8 @@ package enum KernelSettings {
         }
     }
 
-    /// Whether bridges pass their packets to nftables; tries to make them where the kernel knows the setting.
+    /// Tries to enable bridge netfilter if the kernel has the setting; returns true if bridged packets pass through
+    /// nftables.
     static func filterBridges() -> Bool {
         if Self.read(Self.bridges) == "1" { return true }
         let descriptor = open(Self.bridges, O_WRONLY | O_CLOEXEC)

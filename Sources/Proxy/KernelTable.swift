@@ -50,7 +50,7 @@ package struct KernelTable {
         self.lastLook = Look(generation: after, content: content)
     }
 
-    /// What a look at the table comes to.
+    /// The result of checking the kernel's table.
     package enum Finding: Hashable, Sendable {
         /// It is as it was put.
         case whole

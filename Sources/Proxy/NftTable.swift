@@ -20,9 +20,10 @@ package struct NftTable: Hashable, Sendable {
         package var type: String
         /// Keys with their values; the values of a set are empty.
         package var elements: [String: String]
-        /// Whether this is a map.
+        /// True for a map, false for a set.
         package var isMap: Bool
-        /// Whether rules fill it as packets pass: then its elements, which end by themselves, are the kernel's alone.
+        /// True for a dynamic set, which rules fill from the packet path: its elements time out and belong to the
+        /// kernel alone.
         package var isDynamic = false
 
         /// Makes a set of elements.

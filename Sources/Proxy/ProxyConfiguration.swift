@@ -1,4 +1,4 @@
-/// What the proxy needs to know of its node.
+/// The proxy's configuration for its node.
 package struct ProxyConfiguration: Sendable {
     /// The node's name.
     package var nodeName: String

@@ -1,4 +1,4 @@
-/// What can go wrong when the node's rules are written.
+/// An error from programming the node's rules.
 package struct ProxyError: Error, Sendable, CustomStringConvertible {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {

@@ -7,15 +7,15 @@ package struct ServicePort: Hashable, Sendable {
         case sctp
     }
 
-    /// Where a connection may be sent.
+    /// A backend endpoint of a Service port.
     package struct Endpoint: Hashable, Sendable, Comparable {
         /// The pod's address.
         package var address: String
         /// The pod's port.
         package var port: UInt16
-        /// Whether the pod runs on this node.
+        /// True if the pod runs on this node.
         package var isLocal: Bool
-        /// Whether the pod ends, but still serves: it is sent connections only where no other can be.
+        /// True if the pod is terminating but still serving: it gets connections only if no other endpoint can.
         package var isEnding = false
 
         /// Names a place to send connections to.
@@ -42,19 +42,19 @@ package struct ServicePort: Hashable, Sendable {
     package var clusterAddresses: [String]
     /// Further addresses (external, load balancer) that reach the service.
     package var externalAddresses: [String] = []
-    /// Which of those are of load balancers that let in only `sourceRanges`.
+    /// The load balancer IPs among those that admit only `sourceRanges`.
     package var guardedAddresses: [String] = []
     /// The networks that may come in by the guarded addresses.
     package var sourceRanges: [String] = []
     /// The port that reaches the service at every address of the node.
     package var nodePort: UInt16?
-    /// How long after its last connection a client keeps to its endpoint; nil where each connection has its own.
+    /// The session affinity timeout, counted from a client's last connection; nil without session affinity.
     package var affinitySeconds: Int32?
-    /// Whether connections from within the cluster stay on the node.
+    /// True for `internalTrafficPolicy: Local`: connections from within the cluster stay on the node.
     package var isInternalTrafficLocal = false
-    /// Whether connections from outside stay on the node, and keep their source address.
+    /// True for `externalTrafficPolicy: Local`: external connections stay on the node and keep their source IP.
     package var isExternalTrafficLocal = false
-    /// Where load balancers ask whether the node has endpoints of the service.
+    /// The `healthCheckNodePort`, on which load balancers check for local endpoints.
     package var healthCheckPort: UInt16?
     /// The endpoints that are ready, and those that end but still serve.
     package var endpoints: [Endpoint]

@@ -10,11 +10,11 @@ internal import Synchronization
 /// then, so that a burst of changes costs one transaction. What others do to the table or to the kernel's settings is
 /// undone within seconds.
 package struct ServiceProxy: Sendable {
-    /// How long changes gather before a transaction.
+    /// The time for which changes are batched before a transaction.
     private static let gatheringTime = Duration.milliseconds(20)
-    /// How often the kernel is compared with what was written to it.
+    /// The interval at which the kernel's rules are checked for drift.
     private static let checkInterval = Duration.seconds(5)
-    /// How long to wait after a transaction that failed, at first and at most.
+    /// The initial and maximum backoff after a failed transaction.
     private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(30))
 
     private let configuration: ProxyConfiguration
@@ -70,7 +70,7 @@ package struct ServiceProxy: Sendable {
             self.bell.ring()
         }
 
-        /// Whether there were any since the last call; waits until those that belong together are there.
+        /// Returns true if there were changes since the last call; waits to batch related ones.
         func take() async throws -> Bool {
             guard self.isThere.load(ordering: .acquiring) else { return false }
             try await ContinuousClock().sleep(for: ServiceProxy.gatheringTime)

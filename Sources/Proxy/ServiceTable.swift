@@ -5,7 +5,7 @@ package import KubernetesAPI
 package enum ServiceTable {
     /// The label that ties a slice to its service.
     package static let serviceNameLabel = "kubernetes.io/service-name"
-    /// How long clients keep to an endpoint of a service that says nothing of it.
+    /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
 
     /// The ports of all services that have an address of the cluster, in order.

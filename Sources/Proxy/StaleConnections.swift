@@ -1,4 +1,4 @@
-/// Which tracked UDP connections must be forgotten after a change, so that clients reach an endpoint that lives.
+/// The stale UDP conntrack entries to delete after a change, so that clients reach a live endpoint.
 ///
 /// TCP clients notice that an endpoint is gone; UDP clients would go on sending to where the kernel remembers.
 enum StaleConnections {

@@ -1,6 +1,6 @@
 internal import NIOCore
 
-/// Where serialized messages go to: one direction of a gRPC or ttrpc call.
+/// A sink for serialized messages: one direction of a gRPC or ttrpc call.
 protocol MessageSink: Sendable {
     /// Sends a message; suspends while the peer is behind.
     func send(_ message: [UInt8]) async throws

@@ -1,7 +1,7 @@
 internal import Synchronization
 package import Transport
 
-/// What a handler knows about a call beside its messages.
+/// A handler's context for a call: metadata, peer and timeout.
 package final class RPCContext: Sendable {
     private struct Answer {
         var initial: RPCMetadata = [:]
@@ -10,11 +10,11 @@ package final class RPCContext: Sendable {
 
     /// The full method, `/package.Service/Method`.
     package let method: String
-    /// What the client sent along.
+    /// The client's request metadata.
     package let metadata: RPCMetadata
-    /// Who the client is.
+    /// The client's identity.
     package let peer: PeerIdentity
-    /// How long the client waits from the start of the call; the handler's task is cancelled then.
+    /// The client's timeout, from the start of the call; the handler's task is cancelled when it expires.
     package let timeout: Duration?
     private let answer = Mutex(Answer())
 

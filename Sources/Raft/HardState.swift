@@ -1,10 +1,11 @@
-/// What a member must have on disk before it speaks again, so that it never contradicts itself after a crash.
+/// The Raft hard state, which a member must persist before it sends messages, so that it never contradicts itself after
+/// a crash.
 package struct HardState: Hashable, Sendable {
     /// The newest term it has seen.
     package var term: Term
-    /// Whom it voted for in that term.
+    /// The candidate it voted for in that term.
     package var vote: NodeID?
-    /// How far the log was known to be committed; a hint that saves work at restart.
+    /// The last known commit index; a hint that saves work at restart.
     package var commitIndex: LogIndex
 
     /// A state to persist, or as it was found on disk.

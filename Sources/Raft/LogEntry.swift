@@ -1,6 +1,6 @@
 /// One entry of the replicated log.
 package struct LogEntry: Hashable, Sendable {
-    /// What an entry carries. The numbers are written to disk.
+    /// The entry type. The raw values are written to disk.
     package enum Kind: UInt8, Sendable {
         /// A command for the state machine.
         case command = 0
@@ -12,9 +12,9 @@ package struct LogEntry: Hashable, Sendable {
 
     /// The term of the leader that made it.
     package var term: Term
-    /// Where it stands.
+    /// The entry's log index.
     package var index: LogIndex
-    /// What it carries.
+    /// The entry type.
     package var kind: Kind
     /// The command, opaque to Raft; of a membership entry, the encoded change.
     package var data: [UInt8]
@@ -27,11 +27,11 @@ package struct LogEntry: Hashable, Sendable {
         self.data = data
     }
 
-    /// What a membership entry carries; nil for other entries, and where it can not be read.
+    /// The decoded membership change; nil for other entries, or if it cannot be decoded.
     package var membershipChange: MembershipChange? {
         self.kind == .membership ? MembershipChange(encoded: self.data) : nil
     }
 
-    /// What it weighs against byte limits: its data plus its share of framing.
+    /// The size counted against byte limits: the data plus its share of framing.
     package var weight: Int { self.data.count + 32 }
 }

@@ -21,7 +21,7 @@ package struct LogIndex: Comparable, Hashable, Sendable {
     /// The index before, or zero.
     package var previous: LogIndex { LogIndex(self.rawValue == 0 ? 0 : self.rawValue - 1) }
 
-    /// How many entries lie between two indexes; negative when `other` is the later one.
+    /// The number of entries between two indexes; negative if `other` is the later one.
     package func distance(from other: LogIndex) -> Int {
         Int(Int64(bitPattern: self.rawValue &- other.rawValue))
     }

@@ -4,9 +4,9 @@ package struct LogSnapshot: Hashable, Sendable {
     package var index: LogIndex
     /// That entry's term.
     package var term: Term
-    /// Who took part at that entry.
+    /// The cluster membership as of that entry.
     package var membership: Membership
-    /// Where or what the state is; opaque to Raft.
+    /// The state or its location; opaque to Raft.
     package var data: [UInt8]
 
     /// A snapshot that stands for all entries up to `index`.

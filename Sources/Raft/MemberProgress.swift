@@ -1,10 +1,10 @@
-/// What a leader knows about a member, for others to read.
+/// A read-only view of a member's replication progress, as the leader tracks it.
 package struct MemberProgress: Hashable, Sendable {
     /// Its log equals the leader's up to here.
     package var matchIndex: LogIndex
-    /// Whether it answered lately.
+    /// True if the member responded recently.
     package var isActive: Bool
-    /// Whether it only follows.
+    /// True if the member is a non-voting learner.
     package var isLearner: Bool
 
     /// A state of affairs.

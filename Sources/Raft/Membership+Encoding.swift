@@ -14,7 +14,7 @@ extension Membership {
         return bytes
     }
 
-    /// What `encoded` gave; nil for anything else.
+    /// Decodes the output of `encoded`; nil for anything else.
     package init?(encoded bytes: [UInt8]) {
         var rest = bytes[...]
         guard let membership = Membership(consuming: &rest), rest.isEmpty else { return nil }

@@ -1,4 +1,4 @@
-/// Who takes part. Voters count for quorums; learners only receive the log.
+/// The cluster membership. Voters count for quorums; learners only receive the log.
 ///
 /// While the voters are being replaced (a joint configuration), `outgoing` are the voters from before: then a quorum
 /// is a majority of both, so that neither side decides anything alone (Raft §6).
@@ -18,7 +18,7 @@ package struct Membership: Hashable, Sendable {
         self.outgoing = Set(outgoing).sorted()
     }
 
-    /// Whether the voters are being replaced.
+    /// True during joint consensus, while the voters are being replaced.
     package var isJoint: Bool { !self.outgoing.isEmpty }
 
     /// Everybody whose vote counts, sorted.
@@ -32,21 +32,21 @@ package struct Membership: Hashable, Sendable {
         return Set(self.voters).union(self.outgoing).union(self.learners).sorted()
     }
 
-    /// Whether the member's vote counts.
+    /// True if the member is a voter.
     package func isVoter(_ id: NodeID) -> Bool { self.voters.contains(id) || self.outgoing.contains(id) }
 
-    /// Whether it takes part at all.
+    /// True if the member is a voter or a learner.
     package func contains(_ id: NodeID) -> Bool { self.isVoter(id) || self.learners.contains(id) }
 
-    /// Whether this member decides alone.
+    /// True if the member is the only voter.
     package func isSoleVoter(_ id: NodeID) -> Bool { !self.isJoint && self.voters == [id] }
 
-    /// Whether the voters among `ids` are a majority, of both halves of a joint configuration.
+    /// True if the voters among `ids` form a quorum: a majority, of both halves in a joint configuration.
     package func isQuorum(_ ids: Set<NodeID>) -> Bool {
         Self.isMajority(ids, of: self.voters) && (!self.isJoint || Self.isMajority(ids, of: self.outgoing))
     }
 
-    /// Whether no quorum can come about any more once `ids` have said no.
+    /// True if a quorum is impossible once `ids` have voted no.
     package func isLost(_ ids: Set<NodeID>) -> Bool {
         !self.isQuorum(Set(self.voting).subtracting(ids))
     }

@@ -1,8 +1,8 @@
-/// What an entry of kind `membership` carries.
+/// A configuration change: the payload of an entry of kind `membership`.
 package struct MembershipChange: Hashable, Sendable {
-    /// Who takes part from that entry on, in full.
+    /// The complete membership from that entry on.
     package var membership: Membership
-    /// What the state machine wants to know with it, opaque to Raft; empty where a joint configuration is left.
+    /// Context for the state machine, opaque to Raft; empty when leaving a joint configuration.
     package var context: [UInt8]
 
     /// A change to `membership`.
@@ -14,7 +14,7 @@ package struct MembershipChange: Hashable, Sendable {
     /// The membership, then the context.
     package func encoded() -> [UInt8] { self.membership.encoded() + self.context }
 
-    /// What `encoded` gave; nil for anything else, and for a membership without voters.
+    /// Decodes the output of `encoded`; nil for anything else, and for a membership without voters.
     package init?(encoded bytes: [UInt8]) {
         var rest = bytes[...]
         guard let membership = Membership(consuming: &rest), !membership.voters.isEmpty else { return nil }

@@ -1,8 +1,8 @@
 internal import DequeModule
 
-/// What a leader knows about one follower.
+/// A follower's replication progress, as the leader tracks it.
 struct Progress: Sendable {
-    /// How entries are sent.
+    /// The replication mode.
     enum Mode: Hashable, Sendable {
         /// One message at a time, until the point is found up to which the logs agree.
         case probing(isPaused: Bool)
@@ -28,9 +28,9 @@ struct Progress: Sendable {
     private(set) var nextIndex: LogIndex
     /// The commit index that it was told last.
     var toldCommitIndex = LogIndex.zero
-    /// When it was heard from last.
+    /// The tick at which the follower was last heard from.
     private(set) var heardAt: Int
-    /// Whether it ever answered this leader.
+    /// True if the follower has ever responded to this leader.
     private(set) var hasAnswered = false
     private var inFlight: Deque<Message> = []
     private var inFlightWeight = 0

@@ -1,4 +1,4 @@
-/// What became of a proposal.
+/// The outcome of a proposal.
 package enum ProposalOutcome: Hashable, Sendable {
     /// It stands in this leader's log; it is that very entry which is committed, or none.
     case appended(term: Term, index: LogIndex)

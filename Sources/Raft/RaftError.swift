@@ -10,7 +10,7 @@ package struct RaftError: Error, Hashable, Sendable {
 
     /// The kind of contradiction.
     package var code: Code
-    /// What was found.
+    /// A description of the problem found.
     package var message: String
 
     /// A contradiction, described.

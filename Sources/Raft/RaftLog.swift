@@ -10,7 +10,7 @@ struct RaftLog: Sendable {
     private(set) var commitIndex: LogIndex
     /// Up to here committed entries were handed out to be applied.
     private(set) var handedOutIndex: LogIndex
-    /// What the entries after the commit index weigh.
+    /// The size of the entries after the commit index.
     private(set) var uncommittedBytes = 0
 
     init(base: (index: LogIndex, term: Term), entries: [LogEntry], appliedIndex: LogIndex) throws(RaftError) {
@@ -46,7 +46,7 @@ struct RaftLog: Sendable {
         return self.entries[self.offset(of: index)].term
     }
 
-    /// Whether a log that ends so contains at least what this one does (Raft §5.4.1).
+    /// True if a log with this last index and term is at least as up-to-date as this one (Raft §5.4.1).
     func isUpToDate(lastIndex: LogIndex, lastTerm: Term) -> Bool {
         lastTerm > self.lastTerm || (lastTerm == self.lastTerm && lastIndex >= self.lastIndex)
     }

@@ -1,6 +1,6 @@
-/// What members say to each other.
+/// A Raft message between members.
 package struct RaftMessage: Hashable, Sendable {
-    /// What is asked or answered.
+    /// The request or response in a message.
     package enum Body: Hashable, Sendable {
         /// "Would you (`isTrial`: pre-vote) or do you vote for me?", with the end of the candidate's log. `isForced`:
         /// the leader itself wants it, so that having a leader is no reason to refuse.
@@ -29,13 +29,13 @@ package struct RaftMessage: Hashable, Sendable {
         case timeoutNow
     }
 
-    /// Who says it.
+    /// The sender.
     package var from: NodeID
     /// To whom.
     package var to: NodeID
     /// The sender's term; of a trial vote, the term that the election would be about.
     package var term: Term
-    /// What it says.
+    /// The payload.
     package var body: Body
 
     /// A message from one member to another.

@@ -35,14 +35,14 @@ extension RaftNode {
     /// To whom this leader sends: all others, and those that a change not yet handed out removes, so that they hear it.
     private var peers: [NodeID] { self.progress.keys.filter { $0 != self.id }.sorted() }
 
-    /// Whether a member was heard from within the time of an election.
+    /// True if the member was heard from within the election timeout.
     private func isActive(_ peer: NodeID) -> Bool {
         if peer == self.id { return true }
         guard let progress = self.progress[peer] else { return false }
         return self.now - progress.heardAt <= self.settings.electionTicks
     }
 
-    /// What this leader knows about a member; nil if it does not lead or does not know it.
+    /// A member's replication progress; nil if this node is not the leader or the member is unknown.
     package func progress(of peer: NodeID) -> MemberProgress? {
         guard self.role == .leader, let progress = self.progress[peer] else { return nil }
         return MemberProgress(

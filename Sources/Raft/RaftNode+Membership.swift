@@ -16,14 +16,14 @@ extension RaftNode {
         return (entry.term, entry.index)
     }
 
-    /// Whether no change is under way. The first entry of this leader counts as one: a change before it is committed
-    /// could be decided by a majority that does not overlap with an earlier leader's.
+    /// True if no membership change is pending. This leader's first entry counts as one: a change before it is
+    /// committed could be decided by a majority that does not overlap with an earlier leader's.
     private var mayChangeMembership: Bool {
         self.log.handedOutIndex >= self.leadershipIndex && self.memberships.count == 1
     }
 
-    /// Whether this member may be elected: not only as a voter, but also when the change that takes its vote is not
-    /// known to be committed, for it may be the only one to have it (Raft dissertation §4.2.2).
+    /// True if this member may be elected: as a voter, or while the change that removes its vote is not known to be
+    /// committed, since it may be the only one to have that change (Raft dissertation §4.2.2).
     var mayLead: Bool { self.memberships.contains { $0.membership.isVoter(self.id) } }
 
     /// Entries came into the log: the memberships that they bring are in effect from here on.

@@ -36,7 +36,8 @@ extension RaftNode {
         self.sendHeartbeats()
     }
 
-    /// Whether a quorum confirmed this leader so lately that no other can have been elected since.
+    /// True if the leader lease holds: a quorum confirmed this leader so recently that no other can have been elected
+    /// since.
     private var hasLease: Bool {
         guard self.settings.readsByLease, self.transfer == nil, let confirmedAt = self.reads.confirmedAt else {
             return false

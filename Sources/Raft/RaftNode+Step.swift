@@ -45,7 +45,7 @@ extension RaftNode {
         }
     }
 
-    /// Whether the message is to be handled at all; takes over its term where the rules say so.
+    /// Returns true if a message with a higher term should be handled; adopts the term where the rules say so.
     private mutating func acceptsNewerTerm(of message: RaftMessage) -> Bool {
         switch message.body {
         case .voteRequest(_, _, let isTrial, let isForced):

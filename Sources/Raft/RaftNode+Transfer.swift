@@ -33,7 +33,7 @@ extension RaftNode {
         }
     }
 
-    /// How many commands are held back at the most, about.
+    /// The approximate limit on proposals held back during a leadership transfer.
     private static let heldProposalsMax = 10_000
 
     /// Leadership was not handed over: what was held back is taken.

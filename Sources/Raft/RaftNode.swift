@@ -6,7 +6,7 @@ internal import Core
 /// calls `advance`. With pre-vote (a member that can not win disturbs nobody) and check-quorum (a leader that reaches
 /// no majority steps down), so that a partition never leaves two that both believe to lead for long.
 package struct RaftNode: Sendable {
-    /// What a member is in its term.
+    /// A member's Raft role in its term.
     package enum Role: String, Sendable {
         case follower
         /// Asks whether an election could be won, without disturbing the term.
@@ -19,9 +19,9 @@ package struct RaftNode: Sendable {
     /// The memberships that the log knows of, with the entry that brought each, in order. The first is that of the
     /// last change that was handed out; there is always one.
     var memberships: [(index: LogIndex, membership: Membership)]
-    /// Who takes part: by the newest entry that says so, committed or not (Raft §6).
+    /// The membership from the latest configuration entry, committed or not (Raft §6).
     package var membership: Membership { self.memberships[self.memberships.count - 1].membership }
-    /// What this member is.
+    /// This member's current role.
     package internal(set) var role = Role.follower
     /// The newest term it has seen.
     package internal(set) var term: Term
@@ -45,7 +45,7 @@ package struct RaftNode: Sendable {
     var transfer: (target: NodeID, deadline: Int)?
     /// This leader's first entry.
     var leadershipIndex = LogIndex.zero
-    /// How many ticks there were.
+    /// The logical clock, in ticks.
     var now = 0
     var electionElapsed = 0
     var heartbeatElapsed = 0
@@ -86,7 +86,7 @@ package struct RaftNode: Sendable {
     package var commitIndex: LogIndex { self.log.commitIndex }
     /// The end of the log.
     package var lastIndex: LogIndex { self.log.lastIndex }
-    /// Whether it leads.
+    /// True if this member is the leader.
     package var isLeader: Bool { self.role == .leader }
 
     // MARK: Input
@@ -133,7 +133,7 @@ package struct RaftNode: Sendable {
 
     // MARK: Output
 
-    /// What is to be done now.
+    /// Returns the pending work for the caller.
     package mutating func ready() -> Ready {
         let committed = self.log.takeCommitted(bytesMax: self.settings.applyBytesMax)
         for entry in committed where entry.kind == .membership { self.didHandOut(entry) }

@@ -1,4 +1,4 @@
-/// Why a member does not do what it was asked for now.
+/// The error for a request that a member cannot serve at present.
 package struct RaftRefusal: Error, Hashable, Sendable {
     /// The kind of reason.
     package enum Code: String, Sendable, CaseIterable {

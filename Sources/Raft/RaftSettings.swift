@@ -1,11 +1,11 @@
-/// How a `RaftNode` behaves. Time is counted in ticks, whose length the caller chooses.
+/// The configuration of a `RaftNode`. Time is counted in ticks, whose length the caller chooses.
 package struct RaftSettings: Hashable, Sendable {
     /// This member.
     package var id: NodeID
     /// After how many ticks without a leader an election starts, at the earliest; at the latest after half as many
     /// more.
     package var electionTicks: Int = 10
-    /// How often a leader makes itself heard.
+    /// The leader's heartbeat interval.
     package var heartbeatTicks: Int = 1
     /// The most a message with entries weighs, beyond its first entry.
     package var messageBytesMax: Int = 1 << 20
@@ -13,14 +13,14 @@ package struct RaftSettings: Hashable, Sendable {
     package var applyBytesMax: Int = 4 << 20
     /// The most that a leader's log holds uncommitted, beyond its first entry; also what waits to be forwarded.
     package var uncommittedBytesMax: Int = 64 << 20
-    /// How many messages with entries may be on their way to a follower.
+    /// The maximum number of in-flight append messages per follower.
     package var inFlightMax: Int = 128
     /// The most that those weigh together, beyond the first.
     package var inFlightBytesMax: Int = 16 << 20
-    /// How many reads may wait for confirmation.
+    /// The maximum number of reads awaiting confirmation.
     package var readsWaitingMax: Int = 1 << 16
-    /// Whether a leader that a quorum confirmed less than `electionTicks` ago serves reads without asking again. It
-    /// relies on clocks that tick alike everywhere, and all members must agree on it.
+    /// True for lease-based reads: a leader that a quorum confirmed less than `electionTicks` ago serves reads without
+    /// asking again. It relies on clocks that tick at the same rate everywhere, and all members must agree on it.
     package var readsByLease = false
     /// Makes election timeouts of members differ, and runs repeat.
     package var seed: UInt64

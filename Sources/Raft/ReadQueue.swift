@@ -6,7 +6,7 @@ struct ReadQueue: Sendable {
     /// A read, by whose number it is known to this member, or to the one that asked.
     struct Request: Sendable {
         var id: UInt64
-        /// Who asked; nil for this member.
+        /// The requesting member; nil for this one.
         var origin: NodeID?
     }
 
@@ -26,7 +26,7 @@ struct ReadQueue: Sendable {
     private(set) var round: UInt64 = 0
     private var startedAt = 0
     private var isUnderway = false
-    /// When the newest round that was confirmed had started.
+    /// The start tick of the latest confirmed round.
     private(set) var confirmedAt: Int?
 
     var count: Int { self.current.count + self.next.count }

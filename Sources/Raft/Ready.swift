@@ -1,12 +1,12 @@
-/// What a `RaftNode` wants done. The caller, in this order: may send `earlyMessages` at once; installs
-/// `snapshot`, persists `hardState` and `entries` (durably if `mustSync`); sends `messages`; applies `committed`; calls
+/// A batch of work from a `RaftNode`. The caller, in this order: may send `earlyMessages` at once; installs `snapshot`,
+/// persists `hardState` and `entries` (durably if `mustSync`); sends `messages`; applies `committed`; calls
 /// `advance()`.
 package struct Ready: Hashable, Sendable {
     /// A read that may now be served once the state machine has applied `index`.
     package struct Read: Hashable, Sendable {
         /// The identifier given to `RaftNode.read`.
         package var id: UInt64
-        /// Where the state machine must stand.
+        /// The read index, which the state machine must have applied.
         package var index: LogIndex
 
         /// A read that is confirmed at `index`.
@@ -22,7 +22,7 @@ package struct Ready: Hashable, Sendable {
     package var entries: [LogEntry] = []
     /// A snapshot to install in place of log and state.
     package var snapshot: LogSnapshot?
-    /// Whether the disk must have it all before `messages` are sent.
+    /// True if everything must be synced to disk before `messages` are sent.
     package var mustSync = false
     /// Messages of a leader, which need not wait for its own disk.
     package var earlyMessages: [RaftMessage] = []
@@ -37,7 +37,7 @@ package struct Ready: Hashable, Sendable {
     /// Members that need a snapshot: give it to `RaftNode.sendSnapshot`.
     package var snapshotsWanted: [NodeID] = []
 
-    /// Whether there is nothing to do.
+    /// True if there is no work.
     package var isEmpty: Bool {
         self.hardState == nil && self.entries.isEmpty && self.snapshot == nil && self.earlyMessages.isEmpty
             && self.messages.isEmpty && self.committed.isEmpty && self.reads.isEmpty && self.abandonedReads.isEmpty

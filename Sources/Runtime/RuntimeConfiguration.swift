@@ -1,12 +1,12 @@
 internal import Linux
 
-/// How a runtime is set up; the defaults are those of `martlet up`.
+/// The configuration of the container runtime; the defaults are those of `martlet up`.
 package struct RuntimeConfiguration: Sendable {
     /// The unix socket of the CRI endpoint.
     package var address: String
-    /// Where images, writable layers and records are kept across reboots.
+    /// The root directory for images, writable layers and records; it persists across reboots.
     package var root: String
-    /// Where sockets, mounts and namespaces of running pods are; gone after a reboot.
+    /// The state directory for sockets, mounts and namespaces of running pods; gone after a reboot.
     package var state: String
     /// The program of Martlet's shim; nil: the bundled one, or one beside this program, or on the usual paths.
     package var shimPath: String?
@@ -16,13 +16,14 @@ package struct RuntimeConfiguration: Sendable {
     package var ociRuntime: String?
     /// Further runtime handlers, which a RuntimeClass names, each with its OCI runtime's program.
     package var handlers: [String: String]
-    /// Where CNI configurations are; the first by name counts.
+    /// The CNI configuration directory; the first file by name is used.
     package var cniConfDir: String
-    /// Where CNI plugins are.
+    /// The directories of CNI plugin binaries.
     package var cniBinDirs: [String]
     /// Containers of sandboxes without a cgroup parent go below this group.
     package var cgroupParent: String
-    /// Who stands in for registries, laid out as containerd's `certs.d`; nobody where it does not exist.
+    /// The directory that configures registry mirrors, laid out as containerd's `certs.d`; no mirrors if it does not
+    /// exist.
     package var registryConfigPath: String
 
     package init(
@@ -53,7 +54,7 @@ package struct RuntimeConfiguration: Sendable {
 }
 
 extension RuntimeConfiguration {
-    /// Whether the shims are not Martlet's: see `ForeignShim`.
+    /// True if the shims are not Martlet's: see `ForeignShim`.
     var usesForeignShim: Bool { self.foreignShimPath != nil }
 
     /// Finds the OCI runtime. crun starts faster; up to 1.8 it refuses hosts that have cgroup controllers in version 1.

@@ -1,8 +1,8 @@
 package import RPC
 
-/// Why the runtime could not do what it was asked.
+/// An error from a container runtime operation.
 package struct RuntimeError: Error, Sendable, CustomStringConvertible {
-    /// What kind of failure it is; each becomes one gRPC code.
+    /// The kind of failure; each maps to one gRPC status code.
     package enum Code: String, Sendable, CaseIterable {
         case invalidArgument, notFound, alreadyExists, failedPrecondition, unimplemented, unavailable, deadlineExceeded
         /// Something else changed what this stood on; it can be tried again.
@@ -13,9 +13,9 @@ package struct RuntimeError: Error, Sendable, CustomStringConvertible {
     }
 
     package var code: Code
-    /// What failed on what, in lower case.
+    /// The failed operation and its target, in lower case.
     package var message: String
-    /// What was thrown below.
+    /// The underlying error.
     package var cause: (any Error)?
 
     package init(_ code: Code, _ message: String, cause: (any Error)? = nil) {

@@ -50,7 +50,7 @@ final class RuntimeHandlers: Sendable {
         return parts.count == 2 ? (parts[0], parts[1]) : (0, 0)
     }
 
-    /// Whether a program says that it makes mounts read-only together with all below them.
+    /// True if an OCI runtime reports support for recursive read-only mounts.
     private static func hasRecursiveReadOnly(_ program: String) -> Bool {
         let outcome = try? Child(path: program, arguments: ["features"]).run(silenceMilliseconds: 5_000)
         guard let outcome, outcome.status == 0 else { return false }

@@ -1,4 +1,4 @@
-/// Where the runtime keeps what.
+/// The runtime's directory layout.
 struct RuntimePaths: Sendable {
     let root: String
     let state: String

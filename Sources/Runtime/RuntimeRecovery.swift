@@ -15,9 +15,9 @@ struct RuntimeRecovery: Sendable {
     let namespaces: SandboxNamespaces
     let sandboxes: SandboxManager
 
-    /// How long a start waits for the shims of what ran before.
+    /// The timeout for reconnecting to existing shims at startup.
     private static let recoveryPatience = Duration.seconds(2)
-    /// How often it is looked for what failures have left.
+    /// The interval for cleaning up the leftovers of failed operations.
     private static let cleaningInterval = Duration.seconds(3600)
 
     /// Brings the records and the host together after a start: what was half-made is undone, what runs is watched

@@ -9,7 +9,7 @@ internal import Wire
 ///
 /// State: `Mutex`. One task decides, one pod after the other; bindings are written in tasks of their own.
 package final class Scheduler: Sendable {
-    /// What the scheduler needs to know.
+    /// The scheduler's configuration.
     package struct Configuration: Sendable {
         /// Reaches the API server.
         package var client: KubernetesClient
@@ -17,11 +17,11 @@ package final class Scheduler: Sendable {
         package var schedulerName = "default-scheduler"
         /// Wait to be the only one; nil where there is no other: the name of this process among its like.
         package var leaderElectionIdentity: String?
-        /// Where the time comes from.
+        /// The time source.
         package var clock: any WallClock
         /// Chooses between nodes that are equally good.
         package var seed: UInt64
-        /// Where failures are told.
+        /// The logger for failures.
         package var logger: Logger
 
         /// The defaults for a cluster that `client` reaches.
@@ -196,7 +196,7 @@ package final class Scheduler: Sendable {
 
     // MARK: Deciding
 
-    /// What one look at the queue came to.
+    /// The result of one poll of the scheduling queue.
     private enum Step: Sendable {
         case bind(CoreV1.Pod, node: String)
         /// The pod's claims are to have their volumes on its node before it is bound.

@@ -1,9 +1,9 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Where a pod is to go, or why it cannot go anywhere.
+/// The node selected for a pod, or the reason why it is unschedulable.
 struct SchedulingDecision: Sendable {
-    /// What came of looking at all nodes.
+    /// The result of evaluating all nodes.
     enum Outcome: Hashable, Sendable {
         case node(String)
         /// `plugins`: the filters that ruled nodes out, any of which may change its mind.
@@ -11,7 +11,7 @@ struct SchedulingDecision: Sendable {
     }
 
     let outcome: Outcome
-    /// What came of looking for pods to end where no node will do.
+    /// The result of preemption, if no node is feasible.
     let preemption: Preemption.Outcome?
 
     private static let scores: [any Score.Type] = [

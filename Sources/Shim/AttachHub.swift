@@ -37,7 +37,7 @@ final class AttachHub {
         self.listening = loop.watch(self.listener, for: .reading) { [unowned self] _ in self.accept() }
     }
 
-    /// Whether a reader is so far behind that no more should come.
+    /// True if an attached client lags so far that backpressure is needed.
     var isBehind: Bool { self.clients.contains { $0.pending.count > Self.pendingBytesMax } }
 
     /// Hands out a piece of output.

@@ -6,7 +6,7 @@ enum BundleConfiguration {
     /// The id of the pod that the container belongs to, if the bytes hold the annotation.
     static func sandboxID(in bytes: [UInt8]) -> String? { self.string("io.kubernetes.cri.sandbox-id", in: bytes) }
 
-    /// Whether the control group is named as systemd has them, `slice:prefix:name`: then systemd has to make it.
+    /// True if `cgroupsPath` has systemd's form `slice:prefix:name`: then systemd must create the cgroup.
     static func hasSystemdCgroup(in bytes: [UInt8]) -> Bool {
         let parts = self.string("cgroupsPath", in: bytes)?.split(separator: ":", omittingEmptySubsequences: false) ?? []
         return parts.count == 3 && parts[0].hasSuffix(".slice")

@@ -1,11 +1,11 @@
 internal import Linux
 
-/// Who wants to know of which child's end.
+/// The waiters for the exit of each child process.
 ///
 /// A container's first process becomes the shim's child when the OCI runtime that started it exits, and may itself be
 /// gone before its pid is known here; so ends that nobody claims yet are kept while a call of the runtime is open.
 struct ChildTable {
-    /// How a child ended, and when that was seen.
+    /// A child's exit status and the time it was observed.
     struct Exit: Equatable {
         var status: Int32
         /// Nanoseconds since the Unix epoch.

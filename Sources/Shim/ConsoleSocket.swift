@@ -2,7 +2,7 @@ internal import Linux
 
 /// The socket over which the OCI runtime hands out the terminal it made.
 final class ConsoleSocket {
-    /// How the OCI runtime, which runs in the socket's directory, names it.
+    /// The socket's relative path for the OCI runtime, which runs in its directory.
     let name: String
     private let path: String
     private let listener: Descriptor

@@ -12,7 +12,7 @@ struct ControlGroup {
         self.lines = text
     }
 
-    /// Where the group is in a layout; nil if it has no such controllers.
+    /// The cgroup's path in a layout; nil if it has no such controllers.
     private func path(_ layout: CgroupLayout) -> String? {
         for line in self.lines.split(separator: "\n") {
             let fields = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
@@ -36,12 +36,12 @@ struct ControlGroup {
         return (text ?? "").split(separator: "\n").compactMap { Int32($0) }
     }
 
-    /// Whether the kernel has ended one of its processes because its memory was used up.
+    /// True if one of its processes was OOM-killed.
     var hasRunOutOfMemory: Bool {
         self.read { CgroupUsage.outOfMemoryKills(group: $0, layout: $1) > 0 } ?? false
     }
 
-    /// What it uses, as containerd's message for the host's version of control groups; nil if the host has none.
+    /// The cgroup's metrics, as containerd's message for the host's cgroup version; nil if the host has no cgroups.
     var metrics: Google.AnyValue? {
         self.read { path, layout in
             let usage = CgroupUsage(group: path, layout: layout)

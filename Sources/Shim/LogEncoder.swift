@@ -5,7 +5,7 @@
 /// `F` marks the end of a line, `P` a part that has none: of a line that is longer than 16 KiB, or the last one of a
 /// stream. A line is held back until it ends, its part is full or the stream is over.
 struct LogEncoder {
-    /// How much of a line goes into one entry.
+    /// The maximum number of bytes of a line in one log entry.
     static let partSizeMax = 16 << 10
 
     private let name: [UInt8]

@@ -2,7 +2,7 @@ internal import Linux
 
 /// Reads one output stream of a container, writes it to the log and hands it to those who are attached.
 final class LogPump {
-    /// Which stream it is, by the number that it has everywhere.
+    /// Stdout or stderr, by its file descriptor number.
     enum Stream: UInt8 {
         case output = 1
         case error = 2
@@ -36,7 +36,7 @@ final class LogPump {
         self.token = loop.watch(source, for: .reading) { [unowned self] _ in self.readOnce() }
     }
 
-    /// Whether the stream is still open.
+    /// True if the stream is still open.
     var isOpen: Bool { self.token != nil }
 
     /// Takes what is in the pipe now, so that all a process wrote is in the log before its end is reported. What its

@@ -4,12 +4,12 @@ internal import Linux
 struct OCIRuntime: Equatable {
     /// The program's path.
     var program: String
-    /// Where it keeps its state, one directory for all containers of a namespace.
+    /// The OCI runtime's state directory, shared by all containers of a namespace.
     var root: String
-    /// Whether cgroups are made through systemd.
+    /// True if the systemd cgroup driver is used.
     var systemdCgroup = false
 
-    /// Which file of a bundle remembers program and root, for the `delete` command of a later process.
+    /// The bundle file that records program and root, for the `delete` command of a later process.
     static let recordName = "runtime"
 
     /// Finds the program; a name without a slash is looked up in the usual directories.
@@ -55,7 +55,7 @@ struct OCIRuntime: Equatable {
         )
     }
 
-    /// Where its errors are.
+    /// The path of the OCI runtime's error log.
     static func logPath(_ bundle: String) -> String { bundle + "/log.json" }
 
     /// The last error that the program logged, for the message to the caller.

@@ -6,7 +6,7 @@ enum ProcessHolder {
     /// The files in the pod's directory, where this is started: what holds the namespace, and the process's id.
     private static let handle = "pid"
     private static let record = "holder.pid"
-    /// What the holder says when it is ready.
+    /// The holder's readiness message.
     private static let greeting = "ready"
 
     /// Starts it. The caller waits for the greeting: standard output is closed after it.

@@ -19,7 +19,7 @@ enum ProcessState: Equatable {
         }
     }
 
-    /// How it ended, if it has.
+    /// The exit status; nil until the process has exited.
     var exit: ChildTable.Exit? {
         if case .stopped(_, let exit) = self { exit } else { nil }
     }

@@ -18,7 +18,7 @@ final class ProcessStreams {
     private var inputRelay: Relay?
     private var master: Descriptor?
     private var hub: AttachHub?
-    /// Where the OCI runtime sends the terminal.
+    /// The console socket over which the OCI runtime sends the terminal.
     private(set) var console: ConsoleSocket?
 
     /// Opens everything; nothing stays open when it throws.

@@ -1,6 +1,6 @@
 /// The shim's command line, as containerd spells it: `-namespace k8s.io -id X -address /run/… start`.
 struct ShimArguments: Equatable {
-    /// What to do.
+    /// The shim's subcommand.
     enum Command: Equatable {
         /// Starts the pod's shim, or finds it, and prints its address.
         case start
@@ -22,7 +22,7 @@ struct ShimArguments: Equatable {
     var bundle = ""
     /// Files of the namespaces that a `hold` joins, with colons between.
     var join = ""
-    /// What a `log` reads and writes.
+    /// The inputs and outputs of the `log` command.
     var log = Log()
 
     /// The named pipes of a container's output, where its log is, and the socket for those who attach.

@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// What the shim tells containerd 2 of itself (`-info`): its name, and what the OCI runtime can do.
+/// The shim's `-info` response for containerd 2: its name and the OCI runtime's features.
 enum ShimDescription {
     static let name = "io.containerd.martlet.v1"
     /// The OCI runtime's own JSON.

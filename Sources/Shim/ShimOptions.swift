@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// What a caller says of the OCI runtime.
+/// The caller's options for the OCI runtime.
 struct ShimOptions: Equatable {
     /// Its name or path; empty: the usual one.
     var binary = ""

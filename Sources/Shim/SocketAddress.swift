@@ -1,6 +1,6 @@
 internal import Linux
 
-/// Where the shim of a pod listens.
+/// The listen address of a pod's shim.
 ///
 /// The path follows from the containerd (or Martlet) instance, the namespace and the pod, so that a second `start` for
 /// the same pod finds the shim that is there.

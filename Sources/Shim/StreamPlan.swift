@@ -1,4 +1,4 @@
-/// What a task's standard streams are to be connected to, as the request names them.
+/// The targets of a task's standard streams, as the request names them.
 struct StreamPlan: Equatable {
     /// One stream's other end.
     enum Target: Equatable {
@@ -13,7 +13,7 @@ struct StreamPlan: Equatable {
     var input: Target
     var output: Target
     var error: Target
-    /// Whether the process gets a terminal; then input and output go through it and there is no error stream.
+    /// True if the process gets a TTY; then stdin and stdout go through it and there is no stderr.
     var terminal: Bool
 
     init(input: String, output: String, error: String, terminal: Bool) throws(TaskError) {

@@ -1,4 +1,4 @@
-/// Why a request of the Task service was refused; it goes to the caller as a ttrpc status.
+/// An error of the Task service, returned to the caller as a ttrpc status.
 struct TaskError: Error, Equatable {
     /// gRPC's code numbers.
     enum Code: Int32 {

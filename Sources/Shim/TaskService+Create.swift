@@ -140,7 +140,7 @@ extension TaskService {
         self.containers[container.id] = nil
     }
 
-    /// What the OCI runtime said when a call failed.
+    /// The error that the OCI runtime reported for a failed call.
     func failure(_ command: String, _ status: Int32, _ container: TaskContainer) -> TaskError {
         let places = [container.bundle, container.runtime.root]
         return TaskError(

@@ -1,12 +1,12 @@
 internal import Glibc
 
-/// Why something could not be stored or read back.
+/// An error from writing to or reading from storage.
 package struct StorageError: Error, Sendable {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {
         /// The operating system refused or failed a call.
         case inputOutput
-        /// What is on disk is not what was written.
+        /// The data on disk is corrupt.
         case corrupt
         /// Another process uses the directory.
         case locked
@@ -16,7 +16,7 @@ package struct StorageError: Error, Sendable {
 
     /// The kind of failure.
     package var code: Code
-    /// What failed on which file, and the system's reason where it gave one.
+    /// The failed operation and its file, with the system's error if there is one.
     package var message: String
     /// The system's error number, or 0.
     package var errno: Int32
@@ -28,7 +28,7 @@ package struct StorageError: Error, Sendable {
         self.errno = errno
     }
 
-    /// Whether something that was written can not be read back: it is found out, or the disk says so.
+    /// True if written data cannot be read back: detected corruption, or `EIO` from the disk.
     package var isDamage: Bool { self.code == .corrupt || self.errno == EIO }
 
     /// A call that the system refused, perhaps for want of room.

@@ -54,7 +54,7 @@ struct MessageReader {
         return Message.isDropped(value, field, kind) ? nil : value
     }
 
-    /// Whether a number is there, be it zero.
+    /// True if a numeric field is present, even if zero.
     private static func has(_ raw: UnsafeRawPointer, _ descriptor: ProtobufCFieldDescriptor) -> Bool {
         (raw + Int(descriptor.quantifier_offset)).load(as: protobuf_c_boolean.self) != 0
     }
@@ -123,7 +123,7 @@ extension FieldSchema.Kind {
 }
 
 extension Message {
-    /// Whether a decoder leaves a value out, because its zero means the same as none.
+    /// True if a decoder drops the value, because its zero value means unset.
     package static func isDropped(_ value: Value, _ field: FieldSchema, _ kind: FieldSchema.Kind) -> Bool {
         guard !field.isPointer, value.isZero else { return false }
         if case .message = kind { return field.json != nil || field.isInline }

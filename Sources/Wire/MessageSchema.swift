@@ -36,14 +36,14 @@ package struct MessageSchema: @unchecked Sendable {
     package var isKind: Bool { self.table.pointee.type_meta != 0 }
     /// "object", "list" or nil: what the kind's `metadata` is.
     package var metadata: String? { optionalString(self.table.pointee.metadata) }
-    /// How the message stands in JSON where that is not an object of its fields (facts: `json_form`).
+    /// The message's custom JSON form, if that is not an object of its fields (facts: `json_form`).
     package var jsonForm: String? { optionalString(self.table.pointee.json_form) }
     /// The message is a moment: its seconds are there at the epoch, too, and missing where there is no moment.
     var isTime: Bool { self.table.pointee.json_form.map { strncmp($0, "string:rfc3339", 14) == 0 } ?? false }
     package var mapType: String? { optionalString(self.table.pointee.map_type) }
     /// The definition's name in OpenAPI: "io.k8s.api.core.v1.Pod".
     package var openAPIName: String? { optionalString(self.table.pointee.openapi) }
-    /// What the message means, for people: its comment in Protos/. Only messages with a name in OpenAPI have one.
+    /// The message's description: its comment in Protos/. Only messages with an OpenAPI name have one.
     package var documentation: String? { optionalString(self.table.pointee.description) }
 
     /// The fields by ascending number.

@@ -5,16 +5,16 @@
 ///     | length | stream id | kind | flags | payload
 ///     +--------+-----------+------+-------+----------…
 package struct TTRPCFrame: Hashable, Sendable {
-    /// What comes before the payload.
+    /// The frame header, which precedes the payload.
     package struct Header: Hashable, Sendable {
-        /// How many bytes a header has.
+        /// The header size in bytes.
         package static let bytes = 10
 
         /// Bytes of payload that follow.
         package var length: UInt32
         /// The stream: odd when a client opened it.
         package var streamID: UInt32
-        /// What the payload is; kinds from the future are kept, so that their frames can be skipped.
+        /// The message type; unknown types are preserved, so that their frames can be skipped.
         package var kind: Kind
         /// Modifiers of the kind.
         package var flags: Flags
@@ -55,7 +55,7 @@ package struct TTRPCFrame: Hashable, Sendable {
         }
     }
 
-    /// What a payload is.
+    /// A ttrpc message type.
     package struct Kind: RawRepresentable, Hashable, Sendable {
         /// Client to server: a `ttrpc.Request`, which opens a stream.
         package static let request = Kind(rawValue: 1)
@@ -96,7 +96,7 @@ package struct TTRPCFrame: Hashable, Sendable {
 
     /// The stream the frame belongs to.
     package var streamID: UInt32
-    /// What the payload is.
+    /// The payload's message type.
     package var kind: Kind
     /// Modifiers of the kind.
     package var flags: Flags

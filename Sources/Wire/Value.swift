@@ -30,7 +30,7 @@ package enum Value: Hashable, Sendable {
 
 /// A Swift type that the value of a field can be read as.
 package protocol FieldValue: Hashable, Sendable {
-    /// What an absent field reads as.
+    /// The zero value, which an absent field reads as.
     static var zero: Self { get }
     /// Nil where the value is of another type.
     init?(_ value: Value)

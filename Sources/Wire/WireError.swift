@@ -23,7 +23,7 @@ package struct WireError: Error, Hashable, Sendable {
     }
 }
 
-/// What a decoder of foreign bytes refuses.
+/// The limits for decoding untrusted input.
 package enum MessageLimits {
     /// libprotobuf-c recurses without a bound of its own; the deepest honest messages (CRD schemas, etcd
     /// transactions) stay far below this.

@@ -1,7 +1,7 @@
 internal import CDescriptors
 internal import CProtobufC
 
-/// What went wrong with the request that protoc sent.
+/// An error in processing protoc's request.
 struct PluginError: Error {
     var message: String
 }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What an admission step sees of a write.
+/// The admission attributes of a write: the input of an admission step.
 struct AdmissionAttributes: Sendable {
     enum Operation: String, Sendable {
         case create = "CREATE"
@@ -19,13 +19,13 @@ struct AdmissionAttributes: Sendable {
     /// The object as it was; nil when it is created.
     var old: Message?
     var isDryRun: Bool
-    /// How the object is to be deleted.
+    /// The request's `DeleteOptions`.
     var deletion = MetaV1.DeleteOptions()
-    /// What the quotas of the namespace were charged for this write.
+    /// The usage charged to the namespace's ResourceQuotas for this write.
     var quotaCharges: [QuotaCharge] = []
     /// The numbers that a service took by this write.
     var serviceNumbers = ServiceNumbers()
-    /// What mutating webhooks have done to this write.
+    /// The mutating webhooks' reinvocation state for this write.
     var reinvocation = Reinvocation()
 
     init(operation: Operation, call: ResourceCall, object: Message, old: Message? = nil, isDryRun: Bool) {
@@ -39,7 +39,7 @@ struct AdmissionAttributes: Sendable {
     var definition: ResourceDefinition { self.call.codec.definition }
     var subresource: String { self.call.subresource }
 
-    /// Whether it is something that is asked of the object, rather than the object, which is written.
+    /// True if the write carries a subresource's own kind rather than the object itself.
     var isOnPart: Bool { self.object.schema != self.definition.schema }
 
     /// The name of the object that is written, or of which something is asked.
@@ -52,12 +52,12 @@ struct AdmissionAttributes: Sendable {
         self.isOnPart ? object : VersionConversion.convert(object, to: definition.schema)
     }
 
-    /// Whether the write is on the object itself of a kind.
+    /// True if the write is on an object of this kind, not on a subresource.
     func isOn<T: TypedMessage>(_ type: T.Type) -> Bool {
         self.object.schema == type.schema && self.subresource.isEmpty
     }
 
-    /// Whether a pod's containers are to get other resources.
+    /// True if the write is on a pod's `resize` subresource.
     var isResize: Bool { self.object.schema == CoreV1.Pod.schema && self.subresource == "resize" }
 
     /// Changes the object as a value of its type.

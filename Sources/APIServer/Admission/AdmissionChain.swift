@@ -1,7 +1,7 @@
 /// The admission steps in the order in which they see a write.
 struct AdmissionChain: Sendable {
     var steps: [any AdmissionStep]
-    /// What makes objects complete once no other step will change them any more.
+    /// System steps that complete an object after all other mutation is done.
     var system: [any AdmissionStep] = []
 
     /// Both phases that may change the object.

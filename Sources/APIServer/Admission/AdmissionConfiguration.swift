@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
-/// What admission plugins are told: a file of kind `AdmissionConfiguration` (`apiserver.config.k8s.io/v1`). Of this
-/// server's plugins `PodSecurity` and `EventRateLimit` take anything.
+/// An `AdmissionConfiguration` file (`apiserver.config.k8s.io/v1`). Of this server's plugins, `PodSecurity` and
+/// `EventRateLimit` are configurable.
 package struct AdmissionConfiguration: Hashable, Sendable {
     private static let versions: Set = ["apiserver.config.k8s.io/v1", "apiserver.k8s.io/v1alpha1"]
     private static let podSecurityVersions = Set(
@@ -9,7 +9,7 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     )
     private static let eventVersions: Set = ["eventratelimit.admission.k8s.io/v1alpha1"]
 
-    /// What holds for pods of namespaces that do not say it.
+    /// The default Pod Security policy, for namespaces that set none.
     private(set) var podSecurityDefaults = PodSecurityPolicy()
     private(set) var podSecurityExemptions = PodSecurityExemptions()
     /// The limits of `EventRateLimit`.

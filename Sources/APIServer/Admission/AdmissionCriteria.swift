@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Which writes a webhook or a policy is about.
+/// The match criteria of an admission webhook or policy.
 struct AdmissionCriteria: Hashable, Sendable {
     /// A write is of a rule, and its object of one of these names; of any name where there are none.
     struct Rule: Hashable, Sendable {
@@ -21,7 +21,7 @@ struct AdmissionCriteria: Hashable, Sendable {
 }
 
 extension AdmissionCriteria {
-    /// What a policy's constraints, or a binding's, say.
+    /// Creates criteria from a policy's `matchConstraints` or a binding's `matchResources`.
     init(_ resources: AdmissionRegistrationV1.MatchResources, fitsWithoutRules: Bool = false) {
         func rules(_ rules: [AdmissionRegistrationV1.NamedRuleWithOperations]) -> [Rule] {
             rules.map { Rule(names: $0.resourceNames, rule: $0.ruleWithOperations) }

@@ -1,7 +1,7 @@
 /// One rule of admission.
 protocol AdmissionStep: Sendable {
-    /// Whether it is also about what is asked of an object and is none of its kind: options of a connection, a scale,
-    /// a binding, an eviction, a request of a token.
+    /// True if the step also handles subresources that carry another kind: connect options, Scale, Binding, Eviction,
+    /// TokenRequest.
     var seesParts: Bool { get }
 
     /// May change the object of a write, or refuse the write by throwing a `StatusError`.

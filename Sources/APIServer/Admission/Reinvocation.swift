@@ -1,6 +1,6 @@
 internal import Wire
 
-/// Which mutating webhooks are to see a write once more.
+/// The reinvocation state: tracks the mutating webhooks to call again for a write.
 ///
 /// As in Kubernetes: a webhook that changes the object makes all steps run a second time, and in that the webhooks
 /// that want it (`reinvocationPolicy: IfNeeded`) are asked again which came before the change.
@@ -14,7 +14,7 @@ struct Reinvocation: Sendable {
     /// The object as the webhooks left it.
     private var left: Message?
 
-    /// Whether there is to be a second time, which begins.
+    /// Starts the reinvocation pass if one is due, and returns true if it did.
     mutating func begin() -> Bool {
         guard self.hasMutated, !self.isAgain else { return false }
         self.isAgain = true

@@ -1,7 +1,6 @@
 internal import Synchronization
 
-/// What is to be told about a request beside its answer: warnings for its client, annotations for the audit log.
-/// A write that is tried again notes the same things again, which counts once.
+/// A request's client warnings and audit annotations. Duplicates from a retried write count once.
 final class RequestNotes: Sendable {
     private static let warningsMax = 64
 
@@ -19,7 +18,7 @@ final class RequestNotes: Sendable {
         self.auditID = auditID
     }
 
-    /// How the request is written down, if it is.
+    /// The request's audit record, if it is audited.
     var audit: AuditRecord? { self.state.withLock { $0.audit } }
 
     func audit(_ record: AuditRecord?) {

@@ -119,6 +119,6 @@ struct APIServiceRegistration: Sendable {
 }
 
 extension APIRegistrationV1.APIService {
-    /// Who keeps the object: nil where its maker does.
+    /// The value of the auto-management label; nil if the APIService is managed by its creator.
     fileprivate var management: String? { self.metadata.labels[APIServiceRegistration.label] }
 }

@@ -10,7 +10,7 @@ final class APIServices: Sendable {
         var services: [[UInt8]: APIService] = [:]
         /// Those with a server of their own, by "group/version".
         var remote: [String: APIService] = [:]
-        /// What servers said they offer, by the name of the version.
+        /// Discovery results of the aggregated API servers, by APIService name.
         var offers: [String: RemoteVersion.Offer] = [:]
         var generation = 0
         var observers: [AsyncStream<Void>.Continuation] = []

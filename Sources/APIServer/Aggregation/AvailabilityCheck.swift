@@ -5,7 +5,7 @@ internal import Transport
 struct AvailabilityCheck: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
-    /// What a check comes to.
+    /// The result of an availability check.
     struct Outcome: Hashable, Sendable {
         var status: String
         var reason: String
@@ -21,7 +21,7 @@ struct AvailabilityCheck: Sendable {
         }
     }
 
-    /// How often a server is asked at a time, so that one bad endpoint of several does not speak for all.
+    /// Number of attempts per check, so that one bad endpoint among several does not fail it.
     private static let attempts = 5
 
     let stored: StoredObjects
@@ -33,7 +33,7 @@ struct AvailabilityCheck: Sendable {
         return await self.ask(service)
     }
 
-    /// What is wrong with the service and its endpoints, as the API has them.
+    /// Any problem with the backing Service and its endpoints, as recorded in the API.
     private func fault(_ reference: APIRegistrationV1.ServiceReference) async -> Outcome? {
         let (name, namespace) = (reference.name, reference.namespace)
         let shown = "service/\(name) in \(GoSyntax.quoted(namespace))"
@@ -102,6 +102,6 @@ struct AvailabilityCheck: Sendable {
 }
 
 extension APIRegistrationV1.APIService {
-    /// Where the version is served.
+    /// The URL path of the group version.
     var path: String { "/apis/\(self.spec.group)/\(self.spec.version)" }
 }

@@ -7,9 +7,9 @@ internal import Wire
 struct AvailabilityLoop: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
-    /// How often servers are asked again while all is well.
+    /// Interval between availability checks while all servers are healthy.
     private static let interval = Duration.seconds(30)
-    /// How soon one that failed is asked again, at first and at most.
+    /// Initial and maximum backoff after a failed check.
     private static let pause = (first: Duration.milliseconds(100), last: Duration.seconds(30))
 
     let service: ResourceService
@@ -133,7 +133,7 @@ struct AvailabilityLoop: Sendable {
 }
 
 extension AvailabilityCheck.Outcome {
-    /// What a condition says.
+    /// Creates the outcome recorded in an APIService condition.
     init(_ condition: APIRegistrationV1.APIServiceCondition) {
         self.init(condition.status, condition.reason, condition.message)
     }

@@ -9,7 +9,8 @@ struct OfferReader: Sendable {
 
     let servers: AggregatedServers
 
-    /// What the server of a version offers of it, and where it describes that. Throws when it does not say.
+    /// Fetches an APIService's discovery information and OpenAPI location. Throws when its server does not provide
+    /// them.
     func offer(of service: APIRegistrationV1.APIService) async throws -> RemoteVersion.Offer {
         var offer = try await self.resources(of: service)
         let index = try await self.servers.get(try await self.servers.peer(of: service, path: "/openapi/v3"))

@@ -4,9 +4,10 @@ internal import Transport
 /// Tells an aggregated server who asks: it believes this server's certificate, and these headers with it.
 enum RemoteUserHeaders {
     private static let extraPrefix = "x-remote-extra-"
-    /// What told this server who asks is for no other, and nobody but this server says who does.
+    /// Headers stripped before proxying: credentials are for this server alone, and only it may assert the user's
+    /// identity.
     private static let own: Set<String> = ["authorization", "x-remote-user", "x-remote-group", "x-remote-uid"]
-    /// What else may stand in the name of a header (RFC 9110 §5.6.2), but for the escape itself.
+    /// The other characters allowed in a header name (RFC 9110 §5.6.2), except the escape character.
     private static let symbols = "!#$&'*+^`|"
     private static let ownPrefixes = [Self.extraPrefix, "impersonate-"]
 

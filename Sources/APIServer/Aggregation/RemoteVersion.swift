@@ -3,12 +3,12 @@ internal import Wire
 
 /// A version of an API group that another server offers.
 struct RemoteVersion: Sendable {
-    /// What the server said it offers.
+    /// The discovery information reported by the aggregated API server.
     struct Offer: Hashable, Sendable {
         var resources: [APIDiscoveryV2.APIResourceDiscovery] = []
-        /// Where the server describes the version (OpenAPI 3); nil: it does not.
+        /// The location of the version's OpenAPI 3 document; nil if there is none.
         var description: String?
-        /// What its OpenAPI 2 document says of the group; nil: nothing.
+        /// The group's part of the server's OpenAPI 2 document; nil if there is none.
         var openAPI: OpenAPIPart?
         /// It was asked in vain since.
         var isStale = false
@@ -40,10 +40,10 @@ struct RemoteVersion: Sendable {
 }
 
 extension APIRegistrationV1.APIService {
-    /// What the type of condition says that is kept of every version.
+    /// The condition type maintained on every APIService.
     static let available = "Available"
 
-    /// Whether the server could be reached when it was last asked.
+    /// True if the `Available` condition holds: the server was reachable at the last check.
     var isAvailable: Bool {
         self.status.conditions.contains { $0.type == Self.available && $0.status == "True" }
     }

@@ -4,7 +4,8 @@ internal import Transport
 /// Finds where a service is reached from this server.
 struct ServiceResolver: Sendable {
     let stored: StoredObjects
-    /// Whether its endpoints are used rather than its address in the cluster, which takes a proxy on this machine.
+    /// True if the Service's endpoints are used rather than its cluster IP, which needs a service proxy on this
+    /// machine.
     let usesEndpoints: Bool
 
     func location(namespace: String, name: String, port: Int32) async throws -> (host: String, port: Int) {

@@ -1,5 +1,5 @@
-/// Why a request log cannot be kept as the flags say.
+/// An error setting up the audit log as the flags specify.
 package struct AuditError: Error, Sendable, CustomStringConvertible {
-    /// What is wrong, with the file or the field.
+    /// The error message, naming the file or field.
     package var description: String
 }

@@ -6,7 +6,7 @@ internal import Synchronization
 
 /// A log file that is put aside when it has grown too large. State: `Mutex`, though one thread alone writes.
 final class AuditFile: Sendable {
-    /// When a file is put aside, and when one that was is deleted.
+    /// The log rotation and retention limits.
     struct Rotation: Hashable, Sendable {
         /// 0: never.
         var sizeBytesMax = 100 << 20

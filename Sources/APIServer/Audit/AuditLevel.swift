@@ -1,4 +1,4 @@
-/// How much of a request is written down.
+/// The audit level: the amount of detail logged for a request.
 enum AuditLevel: String, Comparable, Sendable, CaseIterable {
     case none = "None"
     case metadata = "Metadata"

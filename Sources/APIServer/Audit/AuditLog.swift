@@ -32,7 +32,7 @@ final class AuditLog: Sendable {
         self.logger = logger
     }
 
-    /// How many lines were written, and how many were lost because the disk was too slow, or failed.
+    /// Counts of lines written, dropped because the disk was too slow, and lost to write errors.
     var counts: (written: Int, dropped: Int, failed: Int) {
         self.state.withLock { ($0.written, $0.dropped, $0.failed) }
     }
@@ -88,8 +88,8 @@ final class AuditLog: Sendable {
         }
     }
 
-    /// What cannot be written is lost, and counted: neither a full disk nor a missing one stops the server. The log
-    /// tells of it when it begins and when it ends, and not of each line.
+    /// Appends to the audit log; lines that cannot be written are lost and counted, so a full or missing disk does not
+    /// stop the server. Only the start and end of an outage are logged, not each line.
     private func write(_ bytes: [UInt8], lines count: Int) {
         do {
             try self.file.append(bytes)

@@ -8,7 +8,7 @@ struct AuditObjects {
     let request: APIRequest
     let omitsManagedFields: Bool
 
-    /// What the request's body held; nil where nothing can be made of it.
+    /// The `requestObject`: the decoded request body; nil if it cannot be decoded.
     func sent(_ body: [UInt8]) -> JSONValue? {
         guard !body.isEmpty else { return nil }
         let type = MediaRange(self.request.headers.first("content-type") ?? "application/json")?.name ?? ""
@@ -23,7 +23,7 @@ struct AuditObjects {
         return value.map(self.trimmed)
     }
 
-    /// What the answer holds; nil for streams.
+    /// The `responseObject`: the decoded response body; nil for streams.
     func answered(_ response: APIResponse) -> JSONValue? {
         guard let bytes = Self.bytes(of: response) else { return nil }
         let isProtobuf = response.headers.first("content-type")?.hasPrefix("application/vnd.kubernetes") == true

@@ -1,10 +1,10 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Which requests are written down, and how much of them: the first rule that matches says. A file of kind `Policy` of
-/// `audit.k8s.io/v1`.
+/// The audit policy, a `Policy` file of `audit.k8s.io/v1`: the first matching rule decides whether a request is logged,
+/// and at which level.
 struct AuditPolicy: Sendable {
-    /// What the policy says of one request.
+    /// The audit policy's decision for one request.
     struct Verdict: Sendable {
         var level = AuditLevel.none
         var omittedStages: Set<AuditStage> = []
@@ -71,7 +71,7 @@ struct AuditPolicy: Sendable {
         }
     }
 
-    /// What is written down of a request. Requests that no rule matches are not.
+    /// The audit decision for a request. Requests that match no rule are not logged.
     func verdict(for request: APIRequest) -> Verdict {
         self.rules.first { $0.matches(request) }?.verdict ?? Verdict()
     }

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Synchronization
 internal import Transport
 
-/// What is known of one request that is written down. State: `Mutex`.
+/// The audit record of one request. State: `Mutex`.
 final class AuditRecord: Sendable {
     private struct State {
         var impersonated: User?
@@ -77,7 +77,7 @@ final class AuditRecord: Sendable {
         return JSONValue.object(event).encoded + [UInt8(ascii: "\n")]
     }
 
-    /// Who sent it: what proxies say, then the connection's other end.
+    /// The `sourceIPs`: addresses from proxy headers, then the connection's remote address.
     private var sources: [String] {
         var sources = self.request.headers.all("x-forwarded-for").joined(separator: ",").split(separator: ",")
             .map { $0.filter { $0 != " " } }

@@ -1,4 +1,4 @@
-/// Where a request stands when it is written down.
+/// The audit stage: the point in request handling at which an event is logged.
 enum AuditStage: String, Sendable, CaseIterable {
     case requestReceived = "RequestReceived"
     case responseStarted = "ResponseStarted"

@@ -10,7 +10,7 @@ struct AccountTokens: TokenVerifier {
 
     let key: ServiceAccountKey
     let issuers: Set<String>
-    /// Whom tokens that do not say it are meant for: this server.
+    /// The implicit audiences of tokens that name none: this server's.
     let ownAudiences: [String]
     let clock: any WallClock
     let stored: StoredObjects
@@ -80,7 +80,8 @@ struct AccountTokens: TokenVerifier {
         }
     }
 
-    /// What is being deleted gets a minute to end what it is doing.
+    /// True unless the `deletionTimestamp` is a minute or more ago: an object being deleted gets that long to finish
+    /// its work.
     private func isThere(_ meta: MetaV1.ObjectMeta) -> Bool {
         guard let deletion = meta.deletionTimestamp else { return true }
         return self.clock.now() < deletion.instant + .seconds(60)

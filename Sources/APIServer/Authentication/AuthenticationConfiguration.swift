@@ -1,13 +1,13 @@
 internal import KubernetesAPI
 
-/// Who users are by the tokens of identity providers, and where requests may be anonymous: a file of kind
-/// `AuthenticationConfiguration` (`apiserver.config.k8s.io/v1beta1`).
+/// An `AuthenticationConfiguration` file (`apiserver.config.k8s.io/v1beta1`): JWT authenticators and the paths open to
+/// anonymous requests.
 package struct AuthenticationConfiguration: Sendable {
     private static let versions: Set<String> = ["apiserver.config.k8s.io/v1beta1", "apiserver.config.k8s.io/v1alpha1"]
 
     /// The identity providers.
     package let issuers: [OpenIDIssuer]
-    /// Where requests may be anonymous; an inner nil: everywhere; nil where the file does not say.
+    /// Paths that allow anonymous requests; an inner nil: all paths; nil if the file does not say.
     package let anonymousPaths: Set<String>??
 
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.

@@ -12,7 +12,7 @@ struct Authenticator: Sendable {
     /// Nil: no proxy is believed.
     let proxy: ProxyAuthenticator?
     let tokens: TokenVerifiers
-    /// Where a request that shows nothing is anonymous rather than refused; nil: everywhere.
+    /// Paths that allow anonymous requests; nil: all paths.
     let anonymousPaths: Set<String>?
 
     /// Throws when all that the request shows is no good, or when it shows nothing where it must.
@@ -28,7 +28,7 @@ struct Authenticator: Sendable {
         return .anonymous
     }
 
-    /// What else a request may say in its header `Authorization` is nothing to this server.
+    /// The bearer token of the `Authorization` header; other schemes are ignored.
     private static func bearerToken(_ headers: HTTPHeaders) -> String? {
         let parts =
             headers.first("authorization")?

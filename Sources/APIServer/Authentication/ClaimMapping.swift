@@ -1,9 +1,9 @@
-/// How the claims of an identity provider's tokens become a user, where expressions (CEL) say so.
+/// The CEL claim mappings that turn an identity provider's token into a user.
 package struct ClaimMapping: Hashable, Sendable {
-    /// What must hold of the claims, or of the user that they make.
+    /// A validation rule for the claims or the resulting user.
     package struct Rule: Hashable, Sendable {
         package var expression: String
-        /// What is said where it does not hold; "" for the expression itself.
+        /// The failure message; "" to use the expression itself.
         package var message: String
     }
 

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 /// The expressions of a claim mapping, compiled.
 struct ClaimPrograms: Sendable {
-    /// Why a token makes no user.
+    /// An error mapping a token's claims to a user.
     struct Fault: Error {
         var text: String
     }

@@ -9,7 +9,7 @@ struct Impersonation: Sendable {
 
     let authorizer: any Authorizer
 
-    /// Whom the request wants to act as; the requester itself where it asks for nobody.
+    /// The impersonated user; the requester itself if there is no impersonation.
     func user(of request: APIRequest) async throws -> User {
         let headers = request.headers
         let groups = headers.all("impersonate-group")

@@ -1,12 +1,12 @@
 /// An identity provider whose tokens the server takes (OpenID Connect).
 package struct OpenIDIssuer: Hashable, Sendable {
-    /// What tokens say as their issuer, and where the provider's discovery document is.
+    /// The issuer URL: the tokens' `iss` and the base of the provider's discovery document.
     package var url: String
     /// Another place of the discovery document.
     package var discoveryURL: String?
-    /// Who may vouch for the provider's certificate, PEM; nil: the authorities of the operating system.
+    /// CA bundle for the provider's certificate (PEM); nil: the system's root CAs.
     package var authorityPEM: String?
-    /// Whom tokens must be meant for: one of these.
+    /// Accepted audiences; a token must name one of them.
     package var audiences: [String]
     /// The claim that is the user's name.
     package var usernameClaim = "sub"
@@ -18,7 +18,7 @@ package struct OpenIDIssuer: Hashable, Sendable {
     package var groupsPrefix = ""
     /// The claim that is the user's uid.
     package var uidClaim: String?
-    /// How tokens may be signed (RFC 7518 §3.1).
+    /// Accepted signing algorithms (RFC 7518 §3.1).
     package var signingAlgorithms = Self.knownAlgorithms
     /// Claims that tokens must make, with these values.
     package var requiredClaims: [String: String] = [:]

@@ -8,9 +8,9 @@ internal import Synchronization
 final class OpenIDTokens: TokenVerifier {
     private struct Cache {
         var keys: OpenIDKeys?
-        /// When the keys came, by the steady clock.
+        /// The time the keys were fetched, on the monotonic clock.
         var fetchedAt: Instant?
-        /// When the provider was last asked, by the steady clock.
+        /// The time of the last request to the provider, on the monotonic clock.
         var askedAt: Instant?
     }
 

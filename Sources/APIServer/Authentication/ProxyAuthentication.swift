@@ -1,6 +1,6 @@
-/// Whose word about users is taken: a proxy that authenticates them and says in headers who they are.
+/// The trusted front proxy (`--requestheader-*`), which authenticates users and identifies them in headers.
 package struct ProxyAuthentication: Hashable, Sendable {
-    /// Who vouches for the proxy's certificate, PEM.
+    /// CA bundle for the front proxy's client certificate (PEM).
     package var authorityPEM: String
     /// The common names that the proxy's certificate may bear; empty: any.
     package var allowedNames: Set<String> = []
@@ -10,7 +10,7 @@ package struct ProxyAuthentication: Hashable, Sendable {
     package var uidHeaders: [String] = []
     /// Headers of the user's groups; all count.
     package var groupHeaders = ["X-Remote-Group"]
-    /// What headers of extra attributes begin with.
+    /// Header prefixes of the user's extra attributes.
     package var extraHeaderPrefixes = ["X-Remote-Extra-"]
 
     /// Takes the word of whom this authority vouches for.

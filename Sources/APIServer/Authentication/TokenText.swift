@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What a JSON web token says before anybody has vouched for it: only to find who could.
+/// The unverified contents of a JWT, used only to select a verifier.
 enum TokenText {
     /// The claims; nil when the text is no token.
     static func claims(of token: String) -> JSONValue? { Self.part(1, of: token) }
@@ -12,7 +12,7 @@ enum TokenText {
         return try? JSONParser.parse(bytes)
     }
 
-    /// How it says that it is signed.
+    /// The signing algorithm claimed in the `alg` header.
     static func algorithm(of token: String) -> String? { Self.part(0, of: token)?["alg"]?.string }
 
     static func issuer(of token: String) -> String? { Self.claims(of: token)?["iss"]?.string }

@@ -7,7 +7,7 @@ struct TokenVerifiers: Sendable {
     private static let sizeBytesMax = 64 << 10
 
     var verifiers: [any TokenVerifier]
-    /// Whom tokens for this server are meant for.
+    /// This server's API audiences.
     let audiences: [String]
 
     func verify(_ token: String, audiences: [String]? = nil) async throws -> Authentication {

@@ -1,9 +1,9 @@
-/// Who a request comes from.
+/// The user making a request.
 struct User: Hashable, Sendable {
     var name: String
     var uid = ""
     var groups: [String]
-    /// What else the authenticator knows, as reviews give it.
+    /// Extra attributes from the authenticator, as in the `extra` field of reviews.
     var extra: [String: [String]] = [:]
 
     static let anonymousName = "system:anonymous"

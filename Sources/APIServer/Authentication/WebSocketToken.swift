@@ -21,7 +21,7 @@ enum WebSocketToken {
         return token.isEmpty ? nil : token
     }
 
-    /// What told this server who asks is for no other.
+    /// Strips the bearer token subprotocol: credentials are for this server alone.
     static func remove(from headers: inout HTTPHeaders) {
         let protocols = WebSocketUpgrade.offered(headers)
         let others = protocols.filter { !$0.hasPrefix(Self.prefix) }

@@ -1,15 +1,14 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Who decides on requests, one after the other: a file of kind `AuthorizationConfiguration`
-/// (`apiserver.config.k8s.io/v1`).
+/// An `AuthorizationConfiguration` file (`apiserver.config.k8s.io/v1`): the ordered chain of authorizers.
 package struct AuthorizationConfiguration: Sendable {
     private static let versions = Set(["v1", "v1beta1", "v1alpha1"].map { "apiserver.config.k8s.io/\($0)" })
     private static let types = ["AlwaysAllow", "AlwaysDeny", "Node", "RBAC", "Webhook"]
 
     /// Kubernetes' names of the deciders in their order.
     package let modes: [String]
-    /// What `Webhook` means there, each time.
+    /// The settings of each `Webhook` entry in the chain.
     package let webhooks: [AuthorizationWebhook]
 
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What authorization decides on: who wants to do what.
+/// The attributes that authorization decides on: the user and the action.
 struct AuthorizationRequest: Hashable, Sendable {
     var user: User
     var verb: String
@@ -13,8 +13,8 @@ struct AuthorizationRequest: Hashable, Sendable {
     var namespace = ""
     var name = ""
     var path = ""
-    /// What the objects of a collection must have to be asked for. It only narrows: what of it can not be read is left
-    /// out, and more is asked for than is meant.
+    /// The field and label selectors of a collection request. They only narrow it: unparsable requirements are dropped,
+    /// so a broader request than intended must be authorized.
     var fields: [FieldSelector.Requirement] = []
     var labels: [LabelRequirement] = []
 
@@ -40,7 +40,7 @@ struct AuthorizationRequest: Hashable, Sendable {
     /// The resource as rules name it: "pods/log".
     var fullResource: String { self.subresource.isEmpty ? self.resource : "\(self.resource)/\(self.subresource)" }
 
-    /// Whether only objects are asked for that have this value in a field.
+    /// True if the field selector requires this value in the field.
     func requires(_ field: String, _ value: String) -> Bool {
         self.fields.contains { $0.isEqual && $0.field == field && $0.value == value }
     }

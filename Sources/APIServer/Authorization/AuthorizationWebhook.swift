@@ -2,11 +2,11 @@
 package struct AuthorizationWebhook: Hashable, Sendable {
     /// By what messages call it; "" where there is but one.
     package var name = ""
-    /// Where it is, and how this server shows itself.
+    /// The kubeconfig with the webhook's address and this server's credentials.
     package var kubeconfig: String
-    /// How long an answer may take.
+    /// Timeout of a webhook call.
     package var timeout = Duration.seconds(30)
-    /// Whether what it does not answer is denied; else others are asked.
+    /// True if a failed call denies the request; otherwise the other authorizers are consulted.
     package var deniesOnFailure = false
     /// Expressions (CEL) over the request; it is asked where all hold.
     package var conditions: [String] = []

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Who makes an object by an update or an apply needs the right to create it as well.
+/// Requires the `create` permission as well when an update or apply creates the object.
 struct CreationPermission: AdmissionStep {
     let authorizer: any Authorizer
 

@@ -14,7 +14,7 @@ struct ClusterBootstrap: Sendable {
     let announcement: ServerAnnouncement?
     /// As the configuration's files say it by now.
     let extensionAuthentication: @Sendable () -> ExtensionAuthentication
-    /// How often all of it is compared with the store.
+    /// Interval at which the bootstrap objects are reconciled with the store.
     let interval: Duration
 
     /// A kind of objects that is kept by itself, so that what cannot be brought back keeps nothing else from it.

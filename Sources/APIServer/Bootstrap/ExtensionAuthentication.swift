@@ -11,7 +11,7 @@ struct ExtensionAuthentication: Sendable {
     let clientAuthority: String?
     let proxy: ProxyAuthentication?
 
-    /// What the ConfigMap says.
+    /// The ConfigMap's `data`.
     var data: [String: String] {
         var data: [String: String] = [:]
         data["client-ca-file"] = self.clientAuthority

@@ -7,7 +7,7 @@ enum RoleReconciliation {
     /// An object on which this annotation says `false` is left alone.
     private static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
 
-    /// Whether the object may be corrected.
+    /// True unless the `autoupdate` annotation opts the object out of reconciliation.
     static func follows(_ found: MetaV1.ObjectMeta) -> Bool {
         found.annotations[Self.autoupdate] != "false"
     }

@@ -7,10 +7,10 @@ struct ServerAnnouncement: Sendable {
 
     let service: ResourceService
     let clusterIP: String
-    /// Where clients in the cluster reach this server.
+    /// The advertise address, at which in-cluster clients reach this server.
     let address: String
     let port: Int
-    /// Who else serves; nil: nobody does.
+    /// The leases that track the other API servers; nil if there are none.
     let leases: ServerLeases?
 
     /// Makes what is missing, and corrects what says something else.

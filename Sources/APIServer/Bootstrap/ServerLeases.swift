@@ -6,7 +6,7 @@ internal import Wire
 /// (`--endpoint-reconciler-type=lease`), so that servers of both kinds know each other.
 struct ServerLeases: Sendable {
     private static let (start, end) = (Array("/registry/masterleases/".utf8), Array("/registry/masterleases0".utf8))
-    /// How long a server counts as there after its last sign of life, in seconds.
+    /// TTL of a server's lease, in seconds since its last renewal.
     private static let timeToLive: Int64 = 15
 
     let store: any KeyValueStore

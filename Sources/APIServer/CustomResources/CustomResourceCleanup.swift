@@ -6,7 +6,7 @@ internal import Wire
 struct CustomResourceCleanup: Sendable {
     typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
-    /// How long objects that something holds are waited for before they are looked at again.
+    /// Delay before rechecking objects whose deletion is blocked.
     private static let pause = Duration.milliseconds(200)
 
     let service: ResourceService

@@ -15,7 +15,7 @@ final class CustomResourceDefinitions: Sendable {
 
     private struct Known {
         var definition: Definition
-        /// What the resources were made of: the definition, or what it is about to be.
+        /// The CRD that the resources were built from: the current one, or its upcoming state.
         var basis: Definition
         var resources: [ResourceDefinition]
     }

@@ -14,7 +14,7 @@ struct HealthEndpoint: Sendable {
     /// The components beside the server in its process.
     let components: @Sendable () -> [(name: String, failure: String?)]
 
-    /// Whether the path asks after the server's health, which has an answer before all else.
+    /// True if the path is a health check, which is served before anything else.
     static func serves(_ path: String) -> Bool {
         path.split(separator: "/").first.map { Self.roots.contains(String($0)) } ?? false
     }
@@ -56,7 +56,7 @@ struct HealthEndpoint: Sendable {
         return response
     }
 
-    /// Why the store does not answer; nil when it does.
+    /// The error of the store's health check; nil when it responds.
     private func storeProblem() async -> String? {
         do {
             _ = try await self.store.currentRevision()

@@ -7,7 +7,7 @@ struct IssuerEndpoint: Sendable {
 
     let key: ServiceAccountKey?
     let issuer: String
-    /// Where the keys are told to be.
+    /// The advertised JWKS URI.
     let keysURL: String
 
     func respond(_ request: APIRequest) -> APIResponse? {

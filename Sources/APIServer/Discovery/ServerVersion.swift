@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What `/version` says.
+/// The version information served at `/version`.
 struct ServerVersion: Sendable {
     /// The Kubernetes version whose API is served, and after the plus sign who serves it.
     var gitVersion = ProductVersion.kubernetes

@@ -7,7 +7,7 @@ enum ContentCoding {
     /// Smaller answers are not worth the time.
     private static let bytesMin = 128 * 1024
 
-    /// Whether an answer of so many bytes, or of nobody knows how many, is to be compressed.
+    /// True if a response of this size, or of unknown size, is to be compressed.
     static func compresses(_ request: APIRequest, bytes: Int = .max) -> Bool {
         bytes > Self.bytesMin && (request.info.isResourceRequest || Self.isDocument(request))
             && Self.accepts(request.headers)

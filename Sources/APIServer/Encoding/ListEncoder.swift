@@ -33,7 +33,7 @@ struct ListEncoder: Sendable {
         return self.writer.list(items, MetaV1.ListMeta { $0.resourceVersion = String(revision) })
     }
 
-    /// Where it can be, an object goes from the store into the answer as it is, with its resource version appended.
+    /// Encodes a list item. If possible, the stored bytes pass through unchanged, with the resource version appended.
     func item(_ stored: StoredValue) throws -> ListItem {
         if self.encoder.passesThrough, let item = ListItem(stored) { return item }
         if let text = self.encoder.text(of: stored, withTypeMeta: false) { return ListItem(text: text) }

@@ -6,7 +6,7 @@ struct ListItem {
     /// The field's tag and length.
     let head: [UInt8]
     let object: ArraySlice<UInt8>
-    /// What is added to the object.
+    /// Bytes appended to the object.
     let suffix: [UInt8]
 
     /// A stored object as it is, with its resource version; nil where it is not stored as protobuf.
@@ -43,7 +43,7 @@ struct ListItem {
 
     var count: Int { self.head.count + self.object.count + self.suffix.count }
 
-    /// How many bytes a stored value's object has in a protobuf list; nil where it is not stored as protobuf.
+    /// The size in bytes of a stored object in a protobuf list; nil if it is not stored as protobuf.
     static func count(of value: Span<UInt8>, revision: Int64) -> Int? {
         guard let place = StoredEnvelope.places(in: value)?.raw else { return nil }
         let count = place.count + StoredEnvelope.resourceVersionSuffixCount(revision)

@@ -10,9 +10,9 @@ struct ListPieces: ResponsePieces {
     private let encoder: ListEncoder
     private let frame: ListWriter.Frame
     private var reader: ObjectReader
-    /// Whether what is not read yet goes into the answer from where it lies in the store.
+    /// True if the unread items go into the response directly from the store's bytes.
     private var areShown: Bool
-    /// What was read and is still to be written.
+    /// Values read but not yet written.
     private var values: [StoredValue]
     private var stage = Stage.head
     private var hasItems = false
@@ -50,7 +50,7 @@ struct ListPieces: ResponsePieces {
         self.frame = encoder.writer.frame(metadata, itemBytes: itemBytes)
     }
 
-    /// How many bytes all that is not read yet takes in the answer; nil where it cannot go there as it is stored.
+    /// The response size in bytes of all unread items; nil if they cannot be sent as stored.
     private static func shownBytes(_ reader: ObjectReader) async throws -> Int? {
         var (reader, bytes, areEnveloped) = (reader, 0, true)
         while !reader.isAtEnd, areEnveloped {

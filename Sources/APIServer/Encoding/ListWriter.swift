@@ -6,7 +6,7 @@ internal import Wire
 /// Writes a list of one kind: what comes before its items, each item on its own, and what comes after them. So a list
 /// can be written while it is still being read.
 struct ListWriter: Sendable {
-    /// What stands around and between the items.
+    /// The list's framing: the bytes around and between its items.
     struct Frame: Hashable, Sendable {
         var head: [UInt8]
         var separator: [UInt8]
@@ -16,7 +16,7 @@ struct ListWriter: Sendable {
     /// The resource in the version to answer in.
     let definition: ResourceDefinition
     let representation: Representation
-    /// What ages in tables are told by.
+    /// The reference time for ages in tables.
     let now: Instant
 
     /// A protobuf list says its length before all else.

@@ -3,7 +3,7 @@ internal import Transport
 
 /// Chooses the form of an answer by the request's `Accept` header.
 enum Negotiation {
-    /// What the endpoint can give besides the object itself.
+    /// The alternative representations that an endpoint supports besides the object itself.
     struct Forms: OptionSet {
         let rawValue: Int
         static let table = Forms(rawValue: 1)
@@ -65,7 +65,7 @@ enum Negotiation {
         }
     }
 
-    /// Why none of the forms that a client accepts can be given.
+    /// The error for a request whose `Accept` header cannot be satisfied.
     static func refusal(_ call: ResourceCall) -> StatusError {
         guard call.definition.custom == nil else {
             return .notAcceptable(accepted: RequestBody.accepted(of: call.definition))
@@ -107,7 +107,7 @@ enum Negotiation {
 }
 
 extension ResourceDefinition {
-    /// What Kubernetes, which shows it in messages, calls the type of the objects.
+    /// The objects' Go type name, as Kubernetes shows it in messages.
     fileprivate var goType: String {
         guard self.custom == nil else { return "*unstructured.Unstructured" }
         let package =

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// How a client wants an answer: which bytes, and which form of the object.
+/// The negotiated representation of a response: its encoding and the object's form.
 struct Representation: Hashable, Sendable {
     /// The encoding of the bytes.
     enum Encoding: String, Hashable, Sendable, CaseIterable {
@@ -9,7 +9,7 @@ struct Representation: Hashable, Sendable {
         case protobuf = "application/vnd.kubernetes.protobuf"
     }
 
-    /// What stands for the object.
+    /// The form in which the object is returned.
     enum Form: Hashable, Sendable {
         /// The object itself.
         case object
@@ -25,7 +25,7 @@ struct Representation: Hashable, Sendable {
     var form = Form.object
     /// Indented, for people.
     var isPretty = false
-    /// Whether a table says what its columns are.
+    /// True if a Table includes its `columnDefinitions`.
     var hasColumns = true
 
     static let json = Representation()

@@ -7,7 +7,7 @@ internal import Wire
 struct StoredEnvelope: Hashable {
     var apiVersion = ""
     var kind = ""
-    /// Where the object's bytes lie in the enveloped bytes.
+    /// The object's byte range within the envelope.
     var raw: Range<Int>
 
     /// Nil when there is no envelope, or a broken one.
@@ -23,7 +23,7 @@ struct StoredEnvelope: Hashable {
         guard scanner.isAtEnd else { return nil }
     }
 
-    /// Where an envelope has the object's type and its bytes; nil when there is no envelope, or a broken one.
+    /// The byte ranges of an envelope's `typeMeta` and `raw`; nil if the envelope is missing or malformed.
     static func places(in bytes: Span<UInt8>) -> (typeMeta: Range<Int>, raw: Range<Int>)? {
         let start = ObjectEnvelope.prefix.count
         guard bytes.count >= start else { return nil }
@@ -56,7 +56,7 @@ struct StoredEnvelope: Hashable {
         return bytes
     }
 
-    /// What comes before an object of `count` bytes.
+    /// The envelope header for an object of `count` bytes.
     static func head(count: Int, apiVersion: String, kind: String) -> [UInt8] {
         var typeMeta: [UInt8] = []
         typeMeta.appendField(1, Array(apiVersion.utf8))
@@ -68,7 +68,7 @@ struct StoredEnvelope: Hashable {
         return bytes
     }
 
-    /// What comes after it: neither encoding nor content type.
+    /// The envelope trailer: empty `contentEncoding` and `contentType`.
     static let tail: [UInt8] = {
         var bytes: [UInt8] = []
         bytes.appendField(3, [])

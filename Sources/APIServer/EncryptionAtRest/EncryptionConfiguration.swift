@@ -1,8 +1,8 @@
 internal import Foundation
 internal import KubernetesAPI
 
-/// Which resources are kept encrypted, and how: a file of kind `EncryptionConfiguration`
-/// (`apiserver.config.k8s.io/v1`), in the order in which its rules apply.
+/// An `EncryptionConfiguration` file (`apiserver.config.k8s.io/v1`): the resources encrypted at rest and their
+/// providers, in order of precedence.
 struct EncryptionConfiguration: Sendable {
     /// Resources as `resource.group`, with `*.`, `*.group` and `*.*` for all of core, of a group, and of every group.
     struct Rule: Sendable {

@@ -1,8 +1,8 @@
-/// What is wrong with an EncryptionConfiguration, or with a value it should open.
+/// An invalid EncryptionConfiguration, or a failure to decrypt a value with it.
 package struct EncryptionError: Error, Hashable, Sendable, CustomStringConvertible {
     /// Names the field and what it should hold, or the reason why a value stays closed; never a secret.
     package var description: String
-    /// Whether no key of the configuration opens the value, so that it stays closed however often it is read.
+    /// True if the error is permanent: no configured key decrypts the value, so retrying cannot help.
     package var isLasting = false
 
     init(_ description: String, isLasting: Bool = false) {

@@ -1,4 +1,4 @@
-/// What an entry of a configuration's providers stands for.
+/// An entry of an EncryptionConfiguration's `providers`.
 enum EncryptionProvider: Sendable {
     case cipher(ValueCipher)
     case plugin(KMSPlugin.Settings)

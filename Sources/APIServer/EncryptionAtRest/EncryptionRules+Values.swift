@@ -44,6 +44,6 @@ extension EncryptionRules {
 }
 
 extension StoreError {
-    /// Whether a value was not read because no key opens it, nor ever will.
+    /// True if the read failed because no key decrypts the value, nor ever will.
     var isOfLostKey: Bool { (self.cause as? EncryptionError)?.isLasting == true }
 }

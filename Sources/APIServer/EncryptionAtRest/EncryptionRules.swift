@@ -3,7 +3,7 @@ internal import KubernetesAPI
 /// A configuration resolved to places in the store: which range of keys is kept how.
 struct EncryptionRules: Sendable {
     struct Entry: Sendable {
-        /// What the keys begin with.
+        /// The storage key prefix.
         var prefix: [UInt8]
         var transformer: ValueTransformer
     }
@@ -30,7 +30,7 @@ struct EncryptionRules: Sendable {
         self.entries.first { key.starts(with: $0.prefix) }?.transformer
     }
 
-    /// Whether any key of the range could be kept encrypted.
+    /// True if any key in the range may be encrypted at rest.
     func touches(start: [UInt8], end: [UInt8]) -> Bool {
         if end.isEmpty { return self.transformer(for: start) != nil }
         let isOpen = end == [0]

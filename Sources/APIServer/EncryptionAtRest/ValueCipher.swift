@@ -17,7 +17,7 @@ struct ValueCipher: ValueSealer {
     }
 
     let algorithm: Algorithm
-    /// What values of this cipher begin with, the key's name included; empty for `identity`.
+    /// The prefix of this cipher's values, including the key name; empty for `identity`.
     let prefix: [UInt8]
     private let key: SymmetricKey
 
@@ -30,7 +30,7 @@ struct ValueCipher: ValueSealer {
         self.key = SymmetricKey(data: secret)
     }
 
-    /// What every sealed value begins with.
+    /// The prefix of every encrypted value.
     static let mark = "k8s:enc:"
     private static let markBytes = Array(Self.mark.utf8)
 

@@ -1,9 +1,9 @@
 /// One way to keep values in the store.
 protocol ValueSealer: Sendable {
-    /// Whether the value was sealed in this way.
+    /// True if the value was encrypted by this provider.
     func matches(_ value: [UInt8]) -> Bool
 
-    /// Whether the value is in the form in which this way would write it today.
+    /// True if the value is in the form that this provider would write now.
     func isCurrent(_ value: [UInt8]) -> Bool
 
     /// - Parameter context: the key in the store, which the value may be bound to.

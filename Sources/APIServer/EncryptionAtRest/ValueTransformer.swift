@@ -20,7 +20,7 @@ struct ValueTransformer: Sendable {
         return try await sealer.open(value, context: key)
     }
 
-    /// Whether the value would be written otherwise today.
+    /// True if the value is stale: it would be written differently now.
     func isStale(_ value: [UInt8]) -> Bool {
         !self.sealers[0].isCurrent(value)
     }

@@ -4,11 +4,11 @@
 /// clock is furthest behind is served next, so that queues that have something waiting share seats alike, however much
 /// each of them holds. Time is an argument.
 struct FairQueues {
-    /// How many queues there are, and how long they may be.
+    /// The queuing configuration: the number of queues and their length limit.
     struct Shape: Hashable {
         /// 0: nothing waits.
         var queues = 0
-        /// How many of the queues one flow may use.
+        /// The shuffle sharding hand size: the number of queues one flow may use.
         var handSize = 1
         /// Requests of one queue.
         var lengthMax = 0
@@ -29,7 +29,7 @@ struct FairQueues {
         var clock = 0.0
     }
 
-    /// What a request is taken to last until it is over.
+    /// The estimated duration of a request, used until it finishes.
     private static let secondsExpected = 0.003
 
     private(set) var shape: Shape

@@ -9,7 +9,7 @@ final class FlowController: Sendable {
     private let schemas: ObjectMirror<FlowControlV1.FlowSchema>
     private let levels: ObjectMirror<FlowControlV1.PriorityLevelConfiguration>
     private let totalSeats: Int
-    /// How long a request may wait before it is refused.
+    /// Maximum time a request may be queued before it is rejected.
     private let waitMax: Duration
     private let clock = ContinuousClock()
     private let start = ContinuousClock.now

@@ -3,7 +3,7 @@
 /// A level may always use its own seats. Beyond them it borrows what others would lend and do not use; a lender that
 /// comes back gets its own at once, though a borrower may still sit there for a moment.
 struct FlowDispatcher {
-    /// Why a request is refused, as metrics name it.
+    /// The reason for rejecting a request, as labeled in metrics.
     enum Refusal: String, Hashable, Sendable {
         case queueFull = "queue-full"
         case concurrencyLimit = "concurrency-limit"
@@ -21,7 +21,7 @@ struct FlowDispatcher {
         var id: UInt64
         var level: String
         var flow: UInt64
-        /// How much it weighs.
+        /// The number of seats the request occupies.
         var seats: Int
         /// Until when it may wait.
         var deadline: Duration

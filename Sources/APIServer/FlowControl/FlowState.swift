@@ -1,4 +1,4 @@
-/// What a `FlowController` holds under its lock: the dispatcher, and the requests that wait for it.
+/// The state under a `FlowController`'s lock: the dispatcher and the waiting requests.
 struct FlowState {
     /// A request that is told, once the lock is released, what became of it.
     struct Wake {
@@ -19,7 +19,7 @@ struct FlowState {
         var since: Duration
     }
 
-    /// What a request is told at once.
+    /// The immediate decision on an arriving request.
     enum Answer {
         case unmatched
         case starts(FlowTicket)

@@ -1,6 +1,6 @@
 internal import Core
 
-/// What flow control has done, for `/metrics`.
+/// API Priority and Fairness statistics, for `/metrics`.
 struct FlowStatistics: Sendable {
     /// A flow schema and its level.
     struct Key: Hashable, Comparable {

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Store
 internal import Synchronization
 
-/// How many objects there are of each resource, as of the last look. State: `Mutex`.
+/// Object counts per resource, as of the last poll. State: `Mutex`.
 final class ObjectCounts: Sendable {
     private static let interval = Duration.seconds(60)
 
@@ -16,7 +16,7 @@ final class ObjectCounts: Sendable {
     /// 0 where nothing is known.
     func count(of resource: GroupResource) -> Int { self.counts.withLock { $0[resource] ?? 0 } }
 
-    /// What is known of every resource.
+    /// The known counts of all resources.
     var all: [GroupResource: Int] { self.counts.withLock { $0 } }
 
     /// Looks now and then until the task is cancelled.

@@ -8,9 +8,9 @@ struct PriorityLevel: Hashable, Sendable {
     var isExempt = false
     /// Its part of the server's seats, relative to the others'.
     var shares = 0
-    /// How much of its seats others may use while it does not.
+    /// The percentage of its seats that other levels may borrow while they are idle.
     var lendablePercent = 0
-    /// How much beyond its seats it may borrow; nil: as much as there is.
+    /// The borrowing limit, as a percentage of its own seats; nil: unlimited.
     var borrowingPercent: Int?
     var shape = FairQueues.Shape()
 

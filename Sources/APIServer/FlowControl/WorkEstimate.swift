@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// How many seats a request takes: one, but for lists, which take one for each hundred objects they go through.
+/// A request's work estimate in seats: one, except that lists take one per hundred objects scanned.
 enum WorkEstimate {
     private static let objectsPerSeat = 100
     private static let seatsMax = 10

@@ -6,7 +6,7 @@ internal import Transport
 
 /// Counts requests, for `/metrics`. State: `Mutex`.
 final class RequestMetrics: Sendable {
-    /// What requests are told apart by; never a name that clients make up, or every one of them would stay for good.
+    /// The metric labels of a request; never client-chosen names, since each would create a permanent series.
     struct Labels: Hashable {
         private var group = ""
         private var resource = ""

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Describes the kinds of custom resources: their schemas, with what every object has beside them.
 struct CustomOpenAPI {
-    /// What version 2 has no words for, or no use.
+    /// Schema keywords that OpenAPI 2 lacks or has no use for.
     private static let onlyInVersion3 = ["allOf", "anyOf", "oneOf", "not", "nullable", "default"]
     private static let intOrString: JSONValue = [["type": "integer"], ["type": "string"]]
 
@@ -57,7 +57,7 @@ struct CustomOpenAPI {
         .array(custom.selectableFields.keys.sorted().map { ["fieldPath": .string($0)] })
     }
 
-    /// What an object has without its schema saying so.
+    /// Adds the implicit properties that an object has even if its schema omits them.
     private func addTypeMembers(to object: inout JSONObject) {
         var properties = object["properties"]?.object ?? [:]
         properties["apiVersion"] = OpenAPISchemas.apiVersion

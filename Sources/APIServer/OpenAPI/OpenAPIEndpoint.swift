@@ -18,7 +18,7 @@ final class OpenAPIEndpoint: Sendable {
         "application/com.github.proto-openapi.spec.v2@v1.0+protobuf",
     ]
 
-    /// What a document is made of, as far as it can change.
+    /// The inputs of an OpenAPI document that can change.
     private enum Source: Hashable {
         /// The custom resources of one version of a group: all others stay as they are.
         case custom([ResourceDefinition])
@@ -80,7 +80,7 @@ final class OpenAPIEndpoint: Sendable {
         return response
     }
 
-    /// Where the documents of the groups' versions are. Those of versions that are gone are no longer kept.
+    /// The index of OpenAPI documents by group version. Evicts the cached documents of removed versions.
     private func index() -> JSONValue {
         var paths = JSONObject()
         let names = self.documents.names.sorted()

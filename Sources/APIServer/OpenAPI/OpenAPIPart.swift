@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What another server's OpenAPI 2 document says of its group: its paths, and the definitions that these use.
+/// A group's part of an aggregated API server's OpenAPI 2 document: its paths and the definitions they use.
 struct OpenAPIPart: Hashable, Sendable {
     private static let prefix = "#/definitions/"
 

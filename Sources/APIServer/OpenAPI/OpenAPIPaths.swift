@@ -11,7 +11,7 @@ struct OpenAPIPaths {
         "application/apply-patch+yaml",
     ]
 
-    /// What needs declared messages: custom resources have none.
+    /// Media types that need declared protobuf messages, which custom resources lack.
     private static let declaredTypes: Set<String> = [
         "application/vnd.kubernetes.protobuf", "application/strategic-merge-patch+json",
     ]
@@ -85,7 +85,7 @@ struct OpenAPIPaths {
         paths.append((path, .object(item)))
     }
 
-    /// What generated clients call an operation: `replaceAppsV1NamespacedDeploymentScale`.
+    /// The `operationId`, used by generated clients: `replaceAppsV1NamespacedDeploymentScale`.
     private static func name(
         of verb: Verb,
         _ path: String,

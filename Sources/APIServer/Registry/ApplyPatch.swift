@@ -9,7 +9,7 @@ struct ApplyPatch: Sendable {
     let fieldManager: String
     /// Takes fields from others that have them otherwise.
     let isForced: Bool
-    /// What deserves a warning, by the request's field validation.
+    /// Warnings from the request's field validation.
     let warnings: [String]
 
     static func isMeant(by request: APIRequest) -> Bool {

@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Where a list goes on: the revision it shows, and the key to begin at, as Kubernetes writes them.
+/// A list's `continue` token: its revision and start key, in Kubernetes' encoding.
 struct ContinueToken: Hashable {
     private static let version = "meta.k8s.io/v1"
 

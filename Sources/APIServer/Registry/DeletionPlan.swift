@@ -7,7 +7,7 @@ enum DeletionPlan {
     static let orphanFinalizer = "orphan"
     static let foregroundFinalizer = "foregroundDeletion"
 
-    /// Whether the object is going already, and the request asks for nothing sooner: then it changes nothing at all.
+    /// True if deletion is already pending and the request does not shorten the grace period, making it a no-op.
     static func isPending(_ object: Message, _ request: DeletionRequest, _ strategy: ResourceStrategy) -> Bool {
         let meta = object.objectMeta
         guard strategy.isDeletedGracefully, meta.deletionTimestamp != nil,
@@ -16,7 +16,7 @@ enum DeletionPlan {
         return request.gracePeriodSeconds.map { Self.atLeastShortest($0) >= pending } ?? true
     }
 
-    /// What becomes of an object that is not `isPending`.
+    /// The change that a deletion makes to an object that is not `isPending`.
     static func change(
         _ object: Message,
         _ request: DeletionRequest,
@@ -41,7 +41,7 @@ enum DeletionPlan {
         return isTold && meta.deletionGracePeriodSeconds == 0 && meta.finalizers.isEmpty ? .delete : .write(marked)
     }
 
-    /// Whether the object was given time that is over, and nothing else holds it.
+    /// True if the object's grace period is over and it has no finalizers.
     static func isOver(_ object: Message, _ strategy: ResourceStrategy) -> Bool {
         let meta = object.objectMeta
         return strategy.isDeletedGracefully && meta.deletionTimestamp != nil

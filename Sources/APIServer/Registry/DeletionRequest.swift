@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// How an object shall be deleted: from the body and the query of a DELETE.
+/// The delete options, from the body and query of a DELETE.
 struct DeletionRequest: Sendable {
     /// All that the client said, for those who are asked about the deletion.
     private(set) var options = MetaV1.DeleteOptions()

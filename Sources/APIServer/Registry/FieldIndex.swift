@@ -7,7 +7,7 @@ internal import Wire
 /// Finds the objects of a kind by the text in one of their fields, without a look at the others.
 final class FieldIndex: Sendable {
     private struct State {
-        /// What lies under each key in the field, and the keys of each text.
+        /// The field value of each key, and the keys of each value.
         var texts: [[UInt8]: String] = [:]
         var keys: [String: Set<[UInt8]>] = [:]
         /// Every change up to here is in it.

@@ -59,7 +59,7 @@ extension FieldTracking {
         }
     }
 
-    /// Who owns the fields of an object.
+    /// The object's field managers.
     func managers(of object: Message) throws(StatusError) -> FieldManagers {
         do {
             return try FieldManagers(object.objectMeta.managedFields)

@@ -6,7 +6,7 @@ internal import Wire
 /// Keeps `metadata.managedFields` of creates, updates and patches: who writes a field owns it.
 struct FieldTracking {
     let call: ResourceCall
-    /// What the address written to stands for: "scale" also where the object itself is changed.
+    /// The subresource written to: "scale" even when the parent object is the one changed.
     let subresource: String
     let now: MetaV1.Time
 
@@ -92,7 +92,7 @@ struct FieldTracking {
         return converted.schema == schema ? converted : nil
     }
 
-    /// What the address does not write.
+    /// The reset fields, which writes to this endpoint ignore.
     var ignored: FieldSet {
         let definition = self.call.codec.definition
         let paths =

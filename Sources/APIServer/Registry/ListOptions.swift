@@ -3,7 +3,7 @@ internal import Store
 
 /// The paging and consistency that a list asks for.
 struct ListOptions {
-    /// How `resourceVersion` is meant.
+    /// The values of `resourceVersionMatch`.
     enum Match: String {
         case exact = "Exact"
         case notOlderThan = "NotOlderThan"

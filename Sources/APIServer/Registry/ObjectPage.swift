@@ -4,8 +4,8 @@ internal import Store
 struct ObjectPage: Sendable {
     var items: [StoredValue] = []
     var revision: Int64 = 0
-    /// Where the list goes on; nil at its end.
+    /// The `continue` token; nil on the last page.
     var token: ContinueToken?
-    /// How many objects follow, where that is known.
+    /// The `remainingItemCount`, if known.
     var remainingCount: Int64?
 }

@@ -15,27 +15,27 @@ struct ObjectReader: Sendable {
     private let store: any KeyValueStore
     /// Finds what is selected, and the text that it goes by; nil where all must be looked at.
     private let index: (FieldIndex, String)?
-    /// What the index has found and is not returned yet; nil until it is asked.
+    /// Index results not yet returned; nil until the index is queried.
     private var found: ArraySlice<StoredValue>?
     private let isContinued: Bool
     /// The prefix that continue tokens count from.
     private let prefix: [UInt8]
     private let end: [UInt8]
     private var start: [UInt8]
-    /// What is read; 0 until the first read has found out what is newest.
+    /// The revision being read; 0 until the first read has determined the latest.
     private(set) var revision: Int64
     private(set) var isAtEnd = false
-    /// Whether the list may end before the collection does.
+    /// True if the list has a `limit`, so it may end before the collection does.
     let isLimited: Bool
-    /// How many more objects the list may show.
+    /// The number of objects left before the limit.
     private var left: Int
-    /// Where the list goes on, once its limit was reached.
+    /// The `continue` token, once the limit is reached.
     private(set) var token: ContinueToken?
-    /// How many objects follow then, where that is known.
+    /// The `remainingItemCount` at the limit, if known.
     private(set) var remainingCount: Int64?
-    /// What the selector asks of fields that hold text and lie as they are served.
+    /// The field selector's requirements on string fields that are stored as served.
     private let texts: [FieldSelector.TextRequirement]
-    /// How many objects are asked for at once: by what those before them took.
+    /// The read batch size, adapted to the size of earlier objects.
     private var count = 64
 
     /// - Parameter options: say where to begin; nil: with the first object, as things are now.

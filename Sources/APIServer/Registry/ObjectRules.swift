@@ -87,7 +87,7 @@ enum ObjectRules {
         }
     }
 
-    /// What a status update may still change of the metadata: nothing but what the server itself sets.
+    /// Resets the metadata on a status update: only fields set by the server may change.
     private static func resetMetadata(_ object: inout Message, from old: Message?) {
         guard let old else { return }
         let sent = object.objectMeta
@@ -97,7 +97,7 @@ enum ObjectRules {
         object.objectMeta.managedFields = sent.managedFields
     }
 
-    /// Whether an update changes what the generation counts.
+    /// True if an update increments `metadata.generation`.
     static func bumpsGeneration(_ object: Message, from old: Message, _ definition: ResourceDefinition) -> Bool {
         if let custom = definition.custom, var new = object.unstructured?.members, var old = old.unstructured?.members {
             if custom.hasStatus {

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Which objects of a collection a request is about.
+/// The selector that picks a request's objects from a collection.
 struct ObjectSelector: Sendable {
     /// "" for all namespaces.
     var namespace: String

@@ -4,7 +4,7 @@ internal import Wire
 
 /// Objects of one resource in the store, with Kubernetes' meaning of conflicts.
 struct ObjectStore: Sendable {
-    /// What a change makes of an object.
+    /// The change to apply to an object.
     enum Change {
         case write(Message)
         case delete
@@ -12,7 +12,7 @@ struct ObjectStore: Sendable {
         case none
     }
 
-    /// What an update left behind.
+    /// The result of an update.
     enum Updated {
         case written(Message)
         case unchanged(Message)
@@ -60,7 +60,7 @@ struct ObjectStore: Sendable {
         try await self.recent(self.codec.keys.key(namespace: namespace, name: name)).map { try self.codec.decode($0) }
     }
 
-    /// What lies under a key, a moment ago perhaps. What another server has only just made is found, too.
+    /// Reads a key's value, possibly slightly stale. An object just created through another server is still found.
     private func recent(_ key: [UInt8]) async throws -> StoredValue? {
         if let value = try await self.store.get(key, revision: ReadRevision.recent).value { return value }
         return try await self.store.get(key, revision: ReadRevision.newest).value
@@ -93,7 +93,7 @@ struct ObjectStore: Sendable {
         }
     }
 
-    /// What a change takes.
+    /// The store operation that a change requires.
     private enum Step {
         /// Nothing is to be written: so it ends.
         case nothing(Result<Updated, any Error>)

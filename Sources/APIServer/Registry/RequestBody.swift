@@ -7,13 +7,13 @@ internal import Wire
 enum RequestBody {
     /// The longest body that is read.
     static let sizeBytesMax = 3 * 1024 * 1024
-    /// What a body may be.
+    /// The accepted media types of a request body.
     static let accepted = Representation.Encoding.allCases.map(\.rawValue)
 
-    /// What a body held.
+    /// A decoded request body.
     struct Decoded {
         var object: Message
-        /// What deserves a warning, by the request's field validation.
+        /// Warnings from the request's field validation.
         var warnings: [String]
     }
 
@@ -38,7 +38,7 @@ enum RequestBody {
         )
     }
 
-    /// What a body of a resource may be: custom ones have no messages.
+    /// The accepted media types for a resource; custom resources do not support protobuf.
     static func accepted(of definition: ResourceDefinition) -> [String] {
         Representation.Encoding.allCases.filter { definition.custom == nil || $0 != .protobuf }.map(\.rawValue)
     }
@@ -90,7 +90,7 @@ enum RequestBody {
         try Self.check(apiVersion: apiVersion, against: schema.apiVersion)
     }
 
-    /// How Kubernetes' messages name the set of its kinds.
+    /// The name of the scheme in Kubernetes' error messages.
     private static let scheme = "pkg/api/legacyscheme/scheme.go:30"
 
     /// Refuses an object of another version than the endpoint's.

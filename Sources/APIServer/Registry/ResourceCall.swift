@@ -5,7 +5,7 @@ internal import Wire
 struct ResourceCall: Sendable {
     /// The resource in the version that was asked for.
     var definition: ResourceDefinition
-    /// How and where it is stored.
+    /// The storage codec: the resource's encoding and location in the store.
     var codec: StorageCodec
     var request: APIRequest
     /// "" for cluster-scoped resources, and for collections over all namespaces.

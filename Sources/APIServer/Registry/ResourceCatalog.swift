@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Synchronization
 
-/// What the server serves at the moment: the built-in resources, and those that definitions add.
+/// The resources currently served: the built-in ones and those added by CRDs.
 final class ResourceCatalog: Sendable {
     private struct State {
         var resources: ResourceRegistry

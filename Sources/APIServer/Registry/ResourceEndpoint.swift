@@ -37,7 +37,7 @@ struct ResourceEndpoint: Sendable {
 }
 
 extension Verb {
-    /// Whether it is done to one object, which the path must name.
+    /// True if the verb acts on a single object, which the path must name.
     fileprivate var needsName: Bool {
         switch self {
         case .get, .update, .patch, .delete: true

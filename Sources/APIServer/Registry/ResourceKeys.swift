@@ -1,4 +1,4 @@
-/// Where the objects of a resource lie in the store.
+/// The storage keys of a resource's objects.
 struct ResourceKeys: Hashable, Sendable {
     /// The prefix of all its keys: "/registry/pods/".
     let prefix: String

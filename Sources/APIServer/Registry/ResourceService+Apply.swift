@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension ResourceService {
-    /// How often an apply begins anew because the object came or went meanwhile.
+    /// Maximum attempts of an apply when the object is concurrently created or deleted.
     private static let applyAttemptsMax = 8
 
     /// PATCH of an object by server-side apply, which makes the object where there is none.

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension ResourceService {
-    /// How often a taken name is replaced by another generated one.
+    /// Maximum attempts to generate a free name from `generateName`.
     private static let generatedNamesMax = 8
 
     /// POST of an object.

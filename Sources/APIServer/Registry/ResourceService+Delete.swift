@@ -165,8 +165,8 @@ extension ResourceService {
 }
 
 extension StoreError {
-    /// Whether an object that could not be read for this error is to be deleted unread: where its key is lost for good,
-    /// or the client says so, and not if it must first be known to be the one that is meant.
+    /// True if an object unreadable with this error is to be deleted without reading it: when its encryption key is
+    /// permanently lost or the client asks for that, but never if the request has preconditions.
     fileprivate func isOfClosedValue(_ request: DeletionRequest) -> Bool {
         guard request.options.preconditions == nil else { return false }
         if self.code == .damaged { return true }

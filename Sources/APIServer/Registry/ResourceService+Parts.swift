@@ -2,8 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension ResourceService {
-    /// What admission makes of something that is asked of an object: a scale, a binding, an eviction, a request of a
-    /// token.
+    /// Runs admission on a subresource's object: a Scale, Binding, Eviction or TokenRequest.
     /// - Parameter old: what it was, where it changes.
     func admitted<T: TypedMessage>(
         _ part: T,

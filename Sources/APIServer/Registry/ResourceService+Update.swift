@@ -23,7 +23,7 @@ extension ResourceService {
         }
     }
 
-    /// Whether the object itself was not found, rather than something it names or a part of it.
+    /// True if the error is NotFound for the object itself, not for a referenced object or a subresource.
     static func isAbsence(_ error: StatusError, _ call: ResourceCall) -> Bool {
         error.reason == .notFound && call.subresource.isEmpty && error.status.details?.name == call.name
             && error.status.details?.kind == call.definition.plural
@@ -95,7 +95,7 @@ extension ResourceService {
         )
     }
 
-    /// What an update comes to once all rules have seen it.
+    /// The change that results from an update after all rules have run.
     /// - Parameter attempt: becomes what admission has seen, also where this throws.
     private func step(
         from old: Message,
@@ -176,7 +176,7 @@ extension ResourceService {
         }
     }
 
-    /// What only the server writes, taken from the stored object where the client left it out, or may not change it.
+    /// Copies system-managed fields from the stored object where the client omitted them or may not change them.
     private static func keepSystemFields(_ object: inout Message, _ old: Message) {
         var meta = object.objectMeta
         let oldMeta = old.objectMeta

@@ -11,7 +11,7 @@ final class ResourceService: Sendable {
     let stored: StoredObjects
     let hubs: WatchHubs
     let admission: AdmissionChain
-    /// What is switched on beside what always is.
+    /// The feature gates enabled beyond the defaults.
     let features: FeatureGates
     let clock: any WallClock
     let logger: Logger
@@ -38,7 +38,7 @@ final class ResourceService: Sendable {
     var resources: ResourceRegistry { self.stored.resources }
     var store: any KeyValueStore { self.stored.store }
 
-    /// What a request's path names.
+    /// Resolves a request's path to a resource.
     func resolve(_ request: APIRequest) throws -> ResourceCall {
         let info = request.info
         let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)

@@ -2,12 +2,12 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// What only a reader of certificates can tell of a request for one, in the words of Kubernetes and of Go's library.
+/// The CSR validation that needs X.509 parsing, in the wording of Kubernetes and Go's library.
 enum SigningRequestContent {
     private static let requestType = "CERTIFICATE REQUEST"
     private static let certificateType = "CERTIFICATE"
 
-    /// What is wrong with the request that an object carries.
+    /// The validation errors of a CSR's `spec.request`.
     static func requestErrors(_ object: Message) -> [FieldError] {
         guard let object = object.as(CertificatesV1.CertificateSigningRequest.self),
             let fault = Self.requestFault(String(decoding: object.spec.request, as: UTF8.self))
@@ -16,7 +16,7 @@ enum SigningRequestContent {
         return [.invalid("spec.request", .raw(shown.isEmpty ? "[]byte(nil)" : "[]byte{\(shown)}"), fault)]
     }
 
-    /// What is wrong with the certificate that a signer put into an object.
+    /// The validation errors of the `status.certificate` that a signer set.
     static func certificateErrors(_ object: Message) -> [FieldError] {
         guard let object = object.as(CertificatesV1.CertificateSigningRequest.self), !object.status.certificate.isEmpty,
             let fault = Self.certificateFault(String(decoding: object.status.certificate, as: UTF8.self))

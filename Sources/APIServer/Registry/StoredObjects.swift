@@ -9,7 +9,7 @@ struct StoredObjects: Sendable {
     let eventLeases: EventLeases
     /// Reaches the webhooks that convert custom resources.
     let servers: RemoteServers
-    /// Whether webhooks behind services are reached at their endpoints rather than at their address in the cluster.
+    /// True if webhook Services are reached at their endpoints rather than their cluster IP.
     let routesToEndpoints: Bool
     /// Nil where pods are not served.
     let podsByNode: FieldIndex?
@@ -32,7 +32,7 @@ struct StoredObjects: Sendable {
 
     var resources: ResourceRegistry { self.catalog.resources }
 
-    /// How a resource is stored, in whatever version it was asked for; nil where nothing of it is stored.
+    /// A resource's storage codec, for any requested version; nil if the resource is not persisted.
     func codec(of definition: ResourceDefinition) -> StorageCodec? {
         // Custom resources are turned into the version that is stored when they are written, and back when read.
         if definition.custom != nil { return StorageCodec(definition) }
@@ -50,7 +50,7 @@ struct StoredObjects: Sendable {
         )
     }
 
-    /// Where the objects of a resource lie, in the version that was asked for.
+    /// The store of a resource's objects, in the requested version.
     private func store(of codec: StorageCodec) -> any KeyValueStore {
         guard let custom = codec.definition.custom, let webhook = custom.converter else { return self.store }
         let converter = CustomConverter(

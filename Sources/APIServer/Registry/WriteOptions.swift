@@ -4,7 +4,7 @@ internal import Wire
 
 /// Reads the options that all writes share.
 enum WriteOptions {
-    /// How unknown and duplicate fields of a body are treated.
+    /// The `fieldValidation` mode for unknown and duplicate fields in a body.
     enum FieldValidation: String, CaseIterable {
         case ignore = "Ignore"
         case strict = "Strict"
@@ -38,7 +38,7 @@ enum WriteOptions {
         return [.forbidden("force", "may not be specified for non-apply patch")]
     }
 
-    /// Whether nothing is to be written, for options that were checked.
+    /// True for a dry run, given validated options.
     static func isDryRun(_ values: [String]) -> Bool { !values.isEmpty }
 
     static func dryRunErrors(_ values: [String]) -> [FieldError] {
@@ -77,13 +77,13 @@ enum WriteOptions {
         .invalid(GroupKind(group: "meta.k8s.io", kind: kind), "", errors)
     }
 
-    /// How the request wants unknown and duplicate fields treated; what is no such way was refused before.
+    /// The request's `fieldValidation` mode; invalid values were rejected earlier.
     static func fieldValidation(_ query: QueryParameters) -> FieldValidation {
         query["fieldValidation"].flatMap(FieldValidation.init(rawValue:)) ?? .warn
     }
 }
 
 extension QueryParameters {
-    /// What `dryRun` asks for, however often it is given.
+    /// All values of the `dryRun` parameter.
     var dryRun: [String] { self.all("dryRun") }
 }

@@ -6,7 +6,7 @@ internal import Synchronization
 /// A file that is read anew as it changes, and how that went. What is wrong with a new text is told once, and leaves
 /// things as they were. State: `Mutex`.
 final class ReloadedFile: Sendable {
-    /// How often new texts were taken and refused.
+    /// Counts of successful and failed reloads.
     struct Tally: Sendable {
         var successes = 0
         var failures = 0
@@ -17,14 +17,14 @@ final class ReloadedFile: Sendable {
     private struct State {
         /// The text that is in force.
         var inForce: String
-        /// What was last seen: a text, or why there was none.
+        /// The last contents read, or the read error.
         var seen: String
-        /// When what failed for a reason that may pass is tried again, by the steady clock.
+        /// The time to retry after a transient failure, on the monotonic clock.
         var retry: Instant?
         var tally = Tally()
     }
 
-    /// What is taken back must be refused within a second.
+    /// The poll interval: a revocation must take effect within a second.
     private static let interval = Duration.milliseconds(500)
     private static let retryPause = Duration.seconds(10)
 
@@ -78,7 +78,7 @@ final class ReloadedFile: Sendable {
         }
     }
 
-    /// Whether what was found has not been seen before, or is to be tried again.
+    /// Reports whether a read result is new, or due for a retry.
     private func notice(_ found: Result<String, any Error>, _ now: Instant) -> (isNew: Bool, isDue: Bool) {
         let seen: String
         switch found {

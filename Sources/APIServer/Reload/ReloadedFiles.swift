@@ -25,7 +25,7 @@ struct ReloadedFiles: Sendable {
         self.authorization = try follow(files.authorization)
     }
 
-    /// How often the files were reloaded, by Kubernetes' names.
+    /// Writes the reload metrics, under Kubernetes' names.
     func writeMetrics(to writer: inout MetricsWriter) {
         Self.write(self.authentication, "authentication", 0, to: &writer)
         // Kubernetes counts the first reading of this one, too.

@@ -1,6 +1,6 @@
 internal import Core
 
-/// What a kubelet says at `/metrics/resource`: of its node, and of the containers that run on it.
+/// A scrape of a kubelet's `/metrics/resource`: the usage of its node and containers.
 struct KubeletReading: Sendable {
     /// Names a pod.
     struct PodName: Hashable, Sendable {

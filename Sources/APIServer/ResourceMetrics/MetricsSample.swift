@@ -5,7 +5,7 @@ struct MetricsSample: Hashable, Sendable {
     var name: String
     var labels: [String: String] = [:]
     var value: Double
-    /// When it was measured, where the line says so.
+    /// The sample's timestamp, if the line has one.
     var time: Instant?
 
     /// Nil for comments, and for what is no such line.

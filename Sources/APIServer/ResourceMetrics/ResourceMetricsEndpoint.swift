@@ -10,7 +10,7 @@ struct ResourceMetricsEndpoint: Sendable {
     let collector: UsageCollector
     let clock: any WallClock
 
-    /// Whether a resource is one of these.
+    /// True if the resource belongs to the resource metrics API.
     static func serves(_ definition: ResourceDefinition) -> Bool {
         definition.group == MetricsV1beta1.NodeMetrics.schema.group
     }

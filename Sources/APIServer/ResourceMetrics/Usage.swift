@@ -1,9 +1,9 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What something uses: processors on average over a time, memory at its end.
+/// Resource usage: average CPU over a window, and memory at its end.
 struct Usage: Hashable, Sendable {
-    /// When the time ended.
+    /// The end of the window.
     var time: Instant
     var window: Duration
     /// Billionths of a processor.

@@ -31,7 +31,7 @@ final class UsageCollector: Sendable {
         self.logger = logger
     }
 
-    /// What is known; the first to ask waits until it is.
+    /// The collected usage; the first caller waits until it is available.
     func known() async throws -> UsageRounds {
         let gate = self.state.withLock { state in
             state.rounds.ask(now: .now)

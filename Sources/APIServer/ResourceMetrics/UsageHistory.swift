@@ -1,4 +1,4 @@
-/// What is known of one node and of the pods on it.
+/// The usage history of one node and its pods.
 struct UsageHistory: Sendable {
     typealias PodName = KubeletReading.PodName
 
@@ -17,10 +17,10 @@ struct UsageHistory: Sendable {
         )
     }
 
-    /// What the node uses; nil while that is not known.
+    /// The node's usage; nil while unknown.
     var node: Usage? { self.nodeTrack?.usage }
 
-    /// What the containers of a pod use, by name; nil unless all of them have been seen twice.
+    /// The usage of a pod's containers, by name; nil unless each has two samples.
     func containers(of pod: PodName) -> [(name: String, usage: Usage)]? {
         guard let tracks = self.pods[pod], tracks.values.allSatisfy(\.hasWindow) else { return nil }
         let known = tracks.sorted { $0.key < $1.key }.compactMap { track in track.value.usage.map { (track.key, $0) } }

@@ -1,6 +1,6 @@
 internal import Core
 
-/// What a node or a container had used by some moment.
+/// A usage sample of a node or container at one point in time.
 struct UsagePoint: Hashable, Sendable {
     /// A kubelet's name for a number, without `node_` or `container_`.
     enum Measure: String {
@@ -9,9 +9,9 @@ struct UsagePoint: Hashable, Sendable {
         case startSeconds = "start_time_seconds"
     }
 
-    /// When it had used nothing yet; the distant past where that is not known.
+    /// The start time, when usage was zero; the distant past if unknown.
     var start = Instant(nanosecondsSinceEpoch: .min)
-    /// When the processors' time was read.
+    /// The timestamp of the CPU time reading.
     var time: Instant
     var processorNanoseconds: UInt64 = 0
     var workingSetBytes: UInt64 = 0

@@ -2,9 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// What is known, as objects of the API.
+/// Conversion of the collected usage to metrics API objects.
 extension UsageRounds {
-    /// What a node uses; nil while that is not known.
+    /// A node's `NodeMetrics`; nil while its usage is unknown.
     func metrics(of node: CoreV1.Node, now: Instant) -> Message? {
         guard let usage = self[node.metadata.name]?.node else { return nil }
         return MetricsV1beta1.NodeMetrics {
@@ -15,8 +15,8 @@ extension UsageRounds {
         }.underlying
     }
 
-    /// What the containers of a running pod use; nil while that is not known of all. Only the word of the pod's own
-    /// node counts.
+    /// A running pod's `PodMetrics`; nil until the usage of all its containers is known. Only the pod's own node is
+    /// trusted.
     func metrics(of pod: CoreV1.Pod, now: Instant) -> Message? {
         let name = UsageHistory.PodName(namespace: pod.metadata.namespace, name: pod.metadata.name)
         guard pod.status.phase == "Running", let containers = self[pod.spec.nodeName]?.containers(of: name),

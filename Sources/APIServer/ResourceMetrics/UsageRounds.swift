@@ -9,9 +9,9 @@ struct UsageRounds: Sendable {
     static let interval = Duration.seconds(15)
     /// The time between the first two.
     private static let firstPause = Duration.seconds(1)
-    /// How long after the last question there are rounds.
+    /// The idle timeout: scraping continues this long after the last request.
     private static let interest = Duration.seconds(300)
-    /// How long a first question waits for kubelets that say nothing at all.
+    /// Maximum time the first request waits for unresponsive kubelets.
     private static let patience = Duration.seconds(3)
     /// Kubelets that are asked at the same time.
     private static let workersMax = 64
@@ -26,7 +26,7 @@ struct UsageRounds: Sendable {
     private var busy: Set<String> = []
     private var workers = 0
 
-    /// What is known of a node and its pods.
+    /// The usage history of a node and its pods.
     subscript(node: String) -> UsageHistory? { self.histories[node] }
 
     /// Somebody wants to know.
@@ -72,7 +72,7 @@ struct UsageRounds: Sendable {
         return reading == nil && self.failed.insert(node).inserted
     }
 
-    /// Whether there is an answer: of every node it is known what it uses, or that this takes too long.
+    /// True if requests can be answered: every node's usage is known or has timed out.
     func isSettled(now: ContinuousClock.Instant) -> Bool {
         guard let began = self.began else { return false }
         return self.nodes.allSatisfy { node in

@@ -23,7 +23,7 @@ struct UsageTrack: Hashable, Sendable {
         }
     }
 
-    /// Whether there are two points.
+    /// True if there are two samples to form a window.
     var hasWindow: Bool { self.previous != nil }
 
     /// Nil while there is but one point, or when the counter has begun anew.

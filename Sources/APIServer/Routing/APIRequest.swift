@@ -10,11 +10,11 @@ struct APIRequest: Sendable {
     var info: RequestInfo
     var query: QueryParameters
     var headers: HTTPHeaders
-    /// Who asks, once that is known.
+    /// The requesting user, once authenticated.
     var user = User.anonymous
-    /// What its client is to be told beside the answer.
+    /// The warnings to send to the client with the response.
     let notes: RequestNotes
-    /// When it came.
+    /// The time the request was received.
     var time: Instant
     /// Reads the whole body, up to the limit.
     var body: @Sendable () async throws -> [UInt8]

@@ -14,7 +14,7 @@ struct APIResponse: Sendable {
         case forwarded(@Sendable (HTTPServerRequest, HTTPResponseWriter) async throws -> Int)
     }
 
-    /// What the pieces of a stream are.
+    /// The kind of content in a stream's chunks.
     enum StreamContent: Sendable {
         /// Each is an event in a line of text.
         case textEvents

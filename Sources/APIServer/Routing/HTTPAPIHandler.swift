@@ -12,7 +12,7 @@ struct HTTPAPIHandler: HTTPHandler {
 
     let router: APIRouter
     let metrics: RequestMetrics
-    /// What takes longer is given up, but for watches and streams.
+    /// Request timeout; watches and streams are exempt.
     let timeout: Duration
     let clock: any WallClock
     let logger: Logger

@@ -1,9 +1,9 @@
 internal import Core
 internal import KubernetesAPI
 
-/// How long a request may take.
+/// The timeout of a request.
 enum RequestDeadline {
-    /// What the client asks for by `timeout`, up to the server's limit; the limit where it asks for nothing.
+    /// The client's `timeout` parameter, capped at the server's limit; the limit if it is absent.
     static func duration(of request: APIRequest, limit: Duration) throws -> Duration {
         guard let text = request.query["timeout"] else { return limit }
         guard let nanoseconds = DurationText.decode(text) else {

@@ -1,4 +1,4 @@
-/// What a request asks for, read from its method, path and query: what authorization, metrics and routing go by.
+/// A request's attributes, parsed from its method, path and query, for authorization, metrics and routing.
 struct RequestInfo: Hashable, Sendable {
     /// The decoded path without its query.
     var path: String

@@ -1,6 +1,6 @@
 extension StringProtocol where UTF8View.SubSequence == Substring.UTF8View {
-    /// What stands between an ASCII character, looked for byte by byte: what every request is read with should not look
-    /// for the bounds of graphemes, as `split` does.
+    /// Splits at an ASCII separator, byte by byte: parsing done for every request should avoid the grapheme breaking of
+    /// `split`.
     func parts(
         by separator: UnicodeScalar,
         maxSplits: Int = .max,

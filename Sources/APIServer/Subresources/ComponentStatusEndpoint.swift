@@ -6,7 +6,7 @@ internal import Wire
 
 /// Says of the parts of the control plane whether they answer (`componentstatuses`, deprecated). Nothing of it is kept.
 struct ComponentStatusEndpoint: Sendable {
-    /// Where scheduler and controllers tell of their health, by Kubernetes' names and ports.
+    /// The health check ports of the scheduler and controller manager, with Kubernetes' names and numbers.
     private static let ports = ["controller-manager": 10_257, "scheduler": 10_259]
     private static let store = "etcd-0"
     private static let timeout = Duration.seconds(20)
@@ -58,7 +58,7 @@ struct ComponentStatusEndpoint: Sendable {
         }
     }
 
-    /// Why the component is not well; nil when it is.
+    /// The component's health check failure; nil when it is healthy.
     private func failure(of name: String) async -> String? {
         guard let port = Self.ports[name] else {
             do {

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a client wants of a connection to an object: `PodExecOptions` and its like, which stand in the query.
+/// The options of a connect request, from its query: `PodExecOptions` and the like.
 enum ConnectionOptions {
     /// The options of a request, after admission has seen, and perhaps changed, them.
     static func admitted(_ call: ResourceCall, by admission: AdmissionChain) async throws -> Message {

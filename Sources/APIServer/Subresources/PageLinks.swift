@@ -14,11 +14,11 @@ struct PageLinks: BodyFilter {
         "object": ["classid", "codebase", "data", "usemap"], "q": ["cite"], "script": ["src"], "source": ["src"],
         "video": ["poster", "src"],
     ]
-    /// What is in these is text, whatever it looks like.
+    /// HTML elements whose content is raw text, even if it looks like markup.
     private static let texts: Set<String> = [
         "iframe", "noembed", "noframes", "noscript", "script", "style", "textarea", "title", "xmp",
     ]
-    /// What is longer is no tag, or none that matters.
+    /// Maximum tag length; anything longer is not a tag, or not a relevant one.
     private static let tagBytesMax = 64 * 1024
 
     private let rewrite: (String) -> String
@@ -56,8 +56,8 @@ struct PageLinks: BodyFilter {
         return ByteBuffer(bytes: self.held)
     }
 
-    /// Where the tag or comment that bytes begin with ends; nil when that is still to come. A `<` that begins none
-    /// stands for itself.
+    /// The end of the tag or comment at the start of the bytes; nil if it is incomplete. A `<` that opens neither is
+    /// literal.
     private func end(ofTag bytes: ArraySlice<UInt8>) -> Int? {
         let single = bytes.startIndex + 1
         if let text = self.text {

@@ -6,7 +6,7 @@ internal import Wire
 struct PodEviction: Sendable {
     /// Evictions that the controller of budgets has not seen yet.
     private static let disruptedPodsMax = 2000
-    /// How often a pod that has changed meanwhile is looked at again.
+    /// Maximum attempts when the pod changes concurrently.
     private static let attemptsMax = 20
 
     let service: ResourceService
@@ -123,7 +123,7 @@ struct PodEviction: Sendable {
         }
     }
 
-    /// Whether the pod is none of those that the budget counts on: it is not ready.
+    /// True if the PodDisruptionBudget does not count on the pod because it is not ready.
     private static func mayGoUncounted(_ pod: CoreV1.Pod, _ budget: PolicyV1.PodDisruptionBudget) -> Bool {
         let isReady = pod.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
         guard !isReady else { return false }
@@ -145,7 +145,7 @@ struct PodEviction: Sendable {
             }
     }
 
-    /// Why a budget spares nothing now; nil: it does.
+    /// The error if the PodDisruptionBudget allows no disruption now; nil if it allows one.
     private static func refusal(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError? {
         let status = budget.status
         if status.observedGeneration < budget.metadata.generation { return Self.unsettled(budget) }

@@ -5,7 +5,7 @@ internal import Wire
 
 /// Exec, attach and port-forward: looks at what is asked and passes the connection to the kubelet, byte by byte.
 struct PodStreamEndpoint: Sendable {
-    /// What told this server who asks is for no other.
+    /// Strips credentials and impersonation headers, which are for this server alone.
     static func removeCredentials(from headers: inout HTTPHeaders) {
         headers.removeAll { $0 == "authorization" || $0.hasPrefix("impersonate-") }
         WebSocketToken.remove(from: &headers)

@@ -13,7 +13,7 @@ struct ProxyEndpoint: Sendable {
     let kubelets: KubeletConnections
     let logger: Logger
 
-    /// Where a request goes.
+    /// The destination of a proxied request.
     private struct Location {
         /// An address that was checked, never a name.
         var endpoint: HTTPEndpoint
@@ -71,8 +71,8 @@ struct ProxyEndpoint: Sendable {
         throw ServiceEndpoints.missing(behind: candidates.isEmpty ? name : call.name)
     }
 
-    /// Whether an endpoint is what it says: a pod of the service's namespace. Endpoints are written by users, who could
-    /// send this server anywhere by them.
+    /// True if an endpoint really is a pod in the Service's namespace. Users write Endpoints, and could otherwise
+    /// direct this server anywhere.
     private func isPod(_ endpoint: CoreV1.EndpointAddress, _ namespace: String) async throws -> Bool {
         guard let target = endpoint.targetRef, target.namespace == namespace, let address = IPAddress(endpoint.ip),
             let pod = try await self.stored.find(CoreV1.Pod.self, namespace: namespace, name: target.name)

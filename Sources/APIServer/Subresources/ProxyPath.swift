@@ -19,7 +19,7 @@ struct ProxyPath: Hashable, Sendable {
         self.rest = "/" + rest + query
     }
 
-    /// Where a request without the final slash is sent, so that relative links hold.
+    /// The redirect target for a request without the trailing slash, so that relative links work.
     var withSlash: String { self.prefix + self.rest }
 
     /// The whole path as it was sent, without the query.

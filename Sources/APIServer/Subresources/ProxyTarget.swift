@@ -1,4 +1,4 @@
-/// What the name of a proxied object says: `name`, `name:port`, `scheme:name:` or `scheme:name:port`.
+/// The parsed name of a proxy target: `name`, `name:port`, `scheme:name:` or `scheme:name:port`.
 struct ProxyTarget: Hashable, Sendable {
     var scheme: String
     var name: String

@@ -2,8 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// Where proxied requests may go. Who may use `proxy` is no administrator of the server's own machine, so what listens
-/// there for that machine alone, or on its link, is out of reach (Kubernetes' `IsProxyableIP`, `IsProxyableHostname`).
+/// The allowed destinations of proxied requests. A user of `proxy` is not an administrator of the server's host, so
+/// loopback and link-local addresses are off limits (Kubernetes' `IsProxyableIP`, `IsProxyableHostname`).
 enum ProxyableAddress {
     /// The canonical text of an address that is allowed.
     static func check(_ text: String) throws -> String {

@@ -13,7 +13,7 @@ struct TokenEndpoint: Sendable {
     /// Nil: this server issues none.
     let key: ServiceAccountKey?
     let issuer: String
-    /// Whom tokens are meant for where the request names nobody.
+    /// The default audiences, for a TokenRequest that names none.
     let audiences: [String]
 
     func issue(_ request: AuthenticationV1.TokenRequest, _ call: ResourceCall) async throws -> Message {

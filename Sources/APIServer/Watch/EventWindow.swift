@@ -2,7 +2,7 @@ internal import Core
 
 /// The recent changes of one resource, in order: what watchers read from, each with a cursor of its own.
 struct EventWindow {
-    /// What a watcher at some revision gets.
+    /// The result of a watcher's read from a revision.
     enum Read {
         /// The changes after the cursor, and the revision up to which they are complete.
         case events(ArraySlice<HubEvent>, revision: Int64)
@@ -12,7 +12,7 @@ struct EventWindow {
         case expired(oldest: Int64)
     }
 
-    /// How much a window holds.
+    /// The capacity of an event window.
     struct Limits {
         /// Changes.
         var eventsMax = 4096

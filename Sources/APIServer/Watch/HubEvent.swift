@@ -6,7 +6,7 @@ internal import Wire
 
 /// One change of one object, shared by all who watch it: decoded at most once, encoded once per form.
 final class HubEvent: Sendable {
-    /// What an event's bytes depend on.
+    /// The cache key of an event's encoding.
     struct EncodingKey: Hashable {
         var type: WatchEventType
         var representation: Representation
@@ -44,7 +44,7 @@ final class HubEvent: Sendable {
     /// The object before the change, as far as the store knows.
     var previousValue: StoredValue? { self.change.previous }
 
-    /// What the change takes without anything made of it.
+    /// The change's size in bytes as stored, excluding anything derived from it.
     var storedBytes: Int { self.change.value.value.count + (self.change.previous?.value.count ?? 0) }
 
     /// Lets go of all that was decoded and encoded, and keeps nothing from here on.

@@ -5,7 +5,7 @@ internal import Synchronization
 
 /// The hubs of all resources that are or were watched.
 final class WatchHubs: Sendable {
-    /// How often the hubs of watched resources are brought up to the store's revision, for bookmarks.
+    /// Interval at which the hubs of watched resources advance to the store's revision, for bookmarks.
     private static let progressInterval = Duration.seconds(20)
     private static let pauseAfterFailure = Duration.milliseconds(200)
 

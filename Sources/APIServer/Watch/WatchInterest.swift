@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
-/// What a change must be about for a watcher to want it. Nothing else wakes the watcher, so that thousands who each
-/// watch their own few objects cost nothing while those of others change.
+/// The filter that a change must match to wake a watcher. Thousands of watchers of a few objects each thus cost nothing
+/// while other objects change.
 enum WatchInterest: Hashable, Sendable {
     case everything
     /// Objects whose keys begin so: those of a namespace.

@@ -1,4 +1,4 @@
-/// What a watcher asks for, by its query.
+/// The options of a watch, from its query.
 struct WatchOptions: Sendable {
     /// Nil or "0": from the present state; else only what comes after it.
     var resourceVersion: String?

@@ -6,7 +6,7 @@ internal import Wire
 
 /// One client's watch: the present state, if it is asked for, then every change, until the client or its time is gone.
 struct WatchSession: Sendable {
-    /// Where a session stands once the request is accepted.
+    /// The initial state of a watch session once the request is accepted.
     struct Start: Sendable {
         /// Reads the objects that are told as added before anything else.
         var initial: ObjectReader?

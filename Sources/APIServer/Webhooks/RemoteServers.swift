@@ -24,7 +24,7 @@ final class RemoteServers: Sendable {
         }
     }
 
-    /// What connections are for.
+    /// The purpose of a connection.
     enum Use: Hashable, Sendable {
         /// Short calls of this server's own.
         case calls

@@ -63,7 +63,7 @@ final class BenchCluster {
         return value
     }
 
-    /// What the cluster is started with.
+    /// The cluster's startup options.
     func options() throws -> ClusterOptions { try ClusterFlags.parse(self.flags).options() }
 
     /// Starts the cluster and returns when its API server and node are ready: how long that took.

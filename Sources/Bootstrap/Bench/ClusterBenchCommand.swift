@@ -9,7 +9,7 @@ struct ClusterBenchCommand: AsyncParsableCommand {
     )
 
     @Option(help: "An image to run, in place of the sample's.") var image: String?
-    @Option(help: "How many pods to start, one after the other.") var pods = 50
+    @Option(help: "Number of pods to start sequentially.") var pods = 50
     @Option(help: "Seconds to watch the idle cluster for.") var idleSeconds = 60
     @Option(help: "Seconds for each rate.") var rateSeconds = 3
 

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// How long it takes from the request that creates a pod to its status being Running, image present.
+/// Pod startup latency: from the create request to phase Running, with the image present.
 struct PodLatency {
     var client: KubernetesClient
     var image: String
@@ -40,7 +40,7 @@ struct PodLatency {
         throw BenchError(message: "the watch ended before pod \(name) ran")
     }
 
-    /// How long until all of many pods run that are created at once. They are gone when this returns.
+    /// Measures the time until all of many concurrently created pods are running. They are gone when this returns.
     func measureTogether(count: Int) async throws -> Duration {
         let list: ObjectList<CoreV1.Pod> = try await self.client.list(namespace: self.namespace)
         let options = WatchOptions(resourceVersion: list.resourceVersion)

@@ -1,6 +1,6 @@
 internal import Foundation
 
-/// What a process takes of the machine, read from /proc (proc(5)).
+/// A process's resource usage, read from /proc (proc(5)).
 struct ProcessMeter {
     var pid: Int32
 
@@ -35,7 +35,7 @@ struct ProcessMeter {
         return .milliseconds((user + system) * 1000 / Int64(sysconf(Int32(_SC_CLK_TCK))))
     }
 
-    /// What all processors of the machine have worked since it began.
+    /// The total busy time of all CPUs since boot.
     static func machineTime() -> Duration {
         guard let data = FileManager.default.contents(atPath: "/proc/stat"),
             let line = String(decoding: data, as: UTF8.self).split(separator: "\n").first

@@ -4,7 +4,7 @@ internal import Logging
 internal import NIOCore
 internal import Transport
 
-/// How many reads of one path a server answers, in one encoding, over a few connections' worth of tasks.
+/// Measures a server's read throughput for one path and encoding, with enough tasks for a few connections.
 struct ReadRates {
     struct Result {
         var requestsPerSecond: Double

@@ -31,7 +31,7 @@ final class ServerProcess {
         try self.process.run()
     }
 
-    /// How long a server may take to begin.
+    /// A server's startup timeout.
     static let startTime = Duration.seconds(30)
 
     /// Waits until it answers; throws when it ends by itself, or has not answered by the deadline.

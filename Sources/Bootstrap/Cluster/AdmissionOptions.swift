@@ -10,7 +10,7 @@ package struct AdmissionOptions: Hashable, Sendable {
     package var enabled: Set<String> = []
     /// Plugins that do not run.
     package var disabled: Set<String> = []
-    /// What the plugins are told.
+    /// Configuration of the admission plugins.
     package var configuration = AdmissionConfiguration()
 
     func apply(to server: inout APIServer.Configuration) {

@@ -32,7 +32,7 @@ extension Cluster {
         try await server.run()
     }
 
-    /// What runs beside store and API server, by name.
+    /// The components other than the store and the API server, by name.
     var components: [(name: String, run: @Sendable () async throws -> Void)] {
         [
             ("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler),

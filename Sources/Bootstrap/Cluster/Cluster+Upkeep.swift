@@ -4,7 +4,7 @@ internal import Logging
 internal import Runtime
 
 extension Cluster {
-    /// How often what the cluster has made itself is compared with what is there.
+    /// Interval at which the cluster reconciles the things it created itself.
     private static let upkeepInterval = Duration.seconds(10)
 
     /// Brings back objects, files and links that were deleted or changed by hand, until the task is cancelled. The API

@@ -11,7 +11,7 @@ internal import Transport
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
 package struct Cluster: Sendable {
-    /// How often the API server is asked during the start.
+    /// Interval for polling the API server during startup.
     private static let pollInterval = Duration.milliseconds(10)
 
     let options: ClusterOptions

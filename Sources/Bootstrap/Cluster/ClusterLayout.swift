@@ -1,6 +1,6 @@
 internal import Runtime
 
-/// Where a cluster's files lie.
+/// The paths of a cluster's files.
 package struct ClusterLayout: Hashable, Sendable {
     private let options: ClusterOptions
 
@@ -11,7 +11,7 @@ package struct ClusterLayout: Hashable, Sendable {
 
     /// Keys and certificates.
     package var pki: String { "\(self.options.dataDirectory)/pki" }
-    /// What the store keeps encrypted, with the keys; readable by root only.
+    /// The store's EncryptionConfiguration, including the keys; readable by root only.
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.options.dataDirectory)/store" }
@@ -23,11 +23,11 @@ package struct ClusterLayout: Hashable, Sendable {
     package var manifests: String { "\(self.options.dataDirectory)/manifests" }
     /// The network configuration that CNI plugins read.
     package var networkConfiguration: String { "\(self.options.dataDirectory)/cni" }
-    /// What the CNI plugins themselves keep: which addresses are taken.
+    /// The CNI plugins' own state: the IP address allocations.
     package var networkState: String { "\(self.options.stateDirectory)/cni" }
     /// The runtime's socket.
     package var runtimeSocket: String { "\(self.options.stateDirectory)/runtime.sock" }
-    /// What the process that runs the cluster holds locked, and its number.
+    /// The PID file, which the cluster's process holds locked.
     package var pidFile: String { "\(self.options.stateDirectory)/martlet.pid" }
     /// The log of a cluster in the background.
     package var logFile: String { "\(self.options.stateDirectory)/martlet.log" }
@@ -35,10 +35,10 @@ package struct ClusterLayout: Hashable, Sendable {
     package var kernelSettings: String { "\(self.options.stateDirectory)/kernel-settings" }
     /// The logs of pods.
     package var podLogs: String { "\(self.options.dataDirectory)/logs" }
-    /// What is written down of requests to the API server.
+    /// The API server's audit log.
     package var auditLog: String { "\(self.options.dataDirectory)/audit/audit.log" }
 
-    /// How the runtime is set up.
+    /// The container runtime's configuration.
     var runtimeConfiguration: RuntimeConfiguration {
         RuntimeConfiguration(
             address: self.runtimeSocket,

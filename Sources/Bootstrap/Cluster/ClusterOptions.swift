@@ -4,13 +4,13 @@ package import KubernetesAPI
 
 /// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
 package struct ClusterOptions: Hashable, Sendable {
-    /// What must outlive a restart of the machine.
+    /// The directory for persistent data, which must survive a reboot.
     package var dataDirectory = "/var/lib/martlet"
-    /// What need not: sockets, sandboxes, the log.
+    /// The directory for runtime state, which need not survive a reboot: sockets, sandboxes, the log.
     package var stateDirectory = "/run/martlet"
-    /// Where the administrator's kubeconfig is written.
+    /// The path to which the admin kubeconfig is written.
     package var kubeconfigPath = "/etc/martlet/admin.kubeconfig"
-    /// Who stands in for registries: a directory as containerd's `certs.d`.
+    /// The registry mirror configuration: a directory laid out like containerd's `certs.d`.
     package var registryConfigPath = "/etc/martlet/certs.d"
     /// The node's name; by default the machine's.
     package var nodeName: String
@@ -30,22 +30,22 @@ package struct ClusterOptions: Hashable, Sendable {
     package var serviceRange: CIDR
     /// The cluster's domain.
     package var domain = "cluster.local"
-    /// Whether the runtime's system call filter (seccomp) applies to containers that name none.
+    /// True if the runtime's default seccomp profile applies to containers that specify none.
     package var seccompDefault = true
     /// Processes and threads that one pod may have; -1 for any number.
     package var podProcessesMax: Int64 = 4096
     /// Terminated pods that may stay until somebody deletes them; 0 for any number. One node keeps the containers of
     /// all, so that it is less than Kubernetes' 12,500.
     package var terminatedPodThreshold = 1000
-    /// Whether the store is to go on without what a damaged log has behind the damage.
+    /// True if the store is to recover from a corrupt log by discarding everything after the damage.
     package var forcesNewCluster = false
-    /// How long the certificates hold that are issued for the cluster's parts; renewed after two thirds of it.
+    /// The validity period of the components' certificates; they are renewed after two thirds of it.
     package var certificateValidity = Duration.seconds(365 * 86_400)
-    /// What is switched on of what Kubernetes 1.32 leaves off.
+    /// Feature gates enabled beyond the defaults of Kubernetes 1.32.
     package var features = FeatureGates()
     /// The API server's admission plugins.
     package var admission = AdmissionOptions.cluster
-    /// What is written down of requests to the API server; nil: nothing.
+    /// The API server's audit logging settings; nil: no audit log.
     package var audit: APIServer.AuditConfiguration?
     /// The flags that say so, as they were given, by name.
     package var serverFlags: [String: String] = [:]
@@ -78,7 +78,8 @@ package struct ClusterOptions: Hashable, Sendable {
         self.serviceRange.address(at: 10)?.description ?? ""
     }
 
-    /// What tells this cluster's traces in the kernel from those of others: empty for the usual directories.
+    /// The name suffix that tells this cluster's kernel objects from other clusters'; empty for the default
+    /// directories.
     package var suffix: String {
         if self.stateDirectory == "/run/martlet" { return "" }
         // FNV-1a: stable across runs, unlike Swift's own hashes.

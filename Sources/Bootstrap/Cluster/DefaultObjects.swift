@@ -62,7 +62,7 @@ struct DefaultObjects: Sendable {
         return try await client.create(wanted)
     }
 
-    /// Whether two lists of ports say the same but for what the API server adds.
+    /// True if two port lists are equal apart from the API server's defaults.
     private static func areSame(_ found: [CoreV1.ServicePort], _ wanted: [CoreV1.ServicePort]) -> Bool {
         found.elementsEqual(wanted) { found, wanted in
             found.name == wanted.name && found.protocol == wanted.protocol && found.port == wanted.port
@@ -70,8 +70,8 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    /// Who may ask for a kubelet's certificate, and whose requests are approved: of machines that join, and of nodes
-    /// for their own. And what the API server may ask of kubelets that are not Martlet's.
+    /// The ClusterRoleBindings that let joining machines, and nodes for themselves, request kubelet certificates and
+    /// have them approved, and that give the API server access to kubelets that are not Martlet's.
     private static var bindings: [RBACV1.ClusterRoleBinding] {
         let role = "system:certificates.k8s.io:certificatesigningrequests:"
         return [

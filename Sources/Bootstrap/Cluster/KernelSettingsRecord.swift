@@ -1,7 +1,7 @@
 internal import Linux
 internal import Proxy
 
-/// What the kernel's settings were before a cluster came to the machine, so that a reset can give them back.
+/// The kernel settings from before a cluster was set up on the machine, so that a reset can restore them.
 ///
 /// One line a setting: path, space, value. The record is in the directory for state, which a restart of the machine
 /// empties; that sets the kernel back as well.
@@ -26,7 +26,7 @@ struct KernelSettingsRecord {
         }
     }
 
-    /// Whether the kernel has a table of a proxy. That of the cluster that is being reset is gone by now.
+    /// True if a service proxy's nftables table exists. That of the cluster being reset is already gone.
     private static func hasOtherCluster() async throws -> Bool {
         try await NftClient().tables().contains { $0.hasPrefix("martlet") }
     }

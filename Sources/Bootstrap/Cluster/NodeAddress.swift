@@ -9,8 +9,7 @@ package enum NodeAddress {
         Self.addressTowardsOthers() ?? Self.firstInterfaceAddress() ?? "127.0.0.1"
     }
 
-    /// Whether pods and other machines may reach an address: not those of the loopback, nor those that a machine gives
-    /// itself on a link where nobody gives it one.
+    /// True if an address is global unicast, and so reachable by pods and other machines: not loopback or link-local.
     static func isReachable(_ address: String) -> Bool { IPAddress(address)?.isGlobalUnicast == true }
 
     /// The machine's name, in lower case, as node names are.

@@ -3,22 +3,22 @@ internal import Core
 
 /// The flags that say which cluster is meant: the same for all commands that work on one.
 struct ClusterFlags: ParsableArguments {
-    @Option(help: "What must outlive a restart of the machine.")
+    @Option(help: "Directory for persistent data, which must survive a reboot.")
     var dataDir = "/var/lib/martlet"
 
-    @Option(help: "Sockets, sandboxes and the log.")
+    @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
     var stateDir = "/run/martlet"
 
-    @Option(help: "Where the administrator's kubeconfig is written.")
+    @Option(help: "Path to write the admin kubeconfig to.")
     var kubeconfig = "/etc/martlet/admin.kubeconfig"
 
-    @Option(help: "Who stands in for registries: a directory as containerd's certs.d.")
+    @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
     var registryConfigPath = "/etc/martlet/certs.d"
 
-    @Option(help: "The node's name; by default the machine's.")
+    @Option(help: "Node name; by default the hostname.")
     var nodeName: String?
 
-    @Option(help: "The node's address; by default the one that leads to other machines.")
+    @Option(help: "Node IP; by default the address that routes to other machines.")
     var nodeIP: String?
 
     @Option(help: "The API server's port.")
@@ -33,22 +33,22 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "The DNS server's port.")
     var dnsPort = 10053
 
-    @Option(help: "The addresses of pods.")
+    @Option(help: "CIDR range for pod IPs.")
     var podCIDR = "10.244.0.0/16"
 
-    @Option(help: "The addresses of services.")
+    @Option(help: "CIDR range for Service cluster IPs.")
     var serviceCIDR = "10.96.0.0/12"
 
-    @Option(help: "The cluster's domain.")
+    @Option(help: "The cluster's DNS domain.")
     var clusterDomain = "cluster.local"
 
-    @Option(help: "Whether the runtime's seccomp profile is that of containers without one: true or false.")
+    @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = true
 
-    @Option(help: "Processes and threads that a pod may have; -1 for any number.")
+    @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
-    @Option(help: "Terminated pods beyond which the oldest are deleted; 0 for no limit.")
+    @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 1000
 
     @Option(help: ArgumentHelp("How many seconds certificates hold; a year by default.", visibility: .hidden))

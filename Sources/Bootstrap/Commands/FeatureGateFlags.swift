@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import KubernetesAPI
 
-/// What is switched on of what Kubernetes 1.32 leaves off: the same flag for all components.
+/// The `--feature-gates` flag, shared by all components: enables features that are off in Kubernetes 1.32.
 struct FeatureGateFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -11,7 +11,7 @@ struct FeatureGateFlags: ParsableArguments {
     )
     var featureGates: [String] = []
 
-    /// What the flags come to, however often they are given.
+    /// The feature gates from all occurrences of the flag.
     func gates() throws(BootstrapError) -> FeatureGates {
         do throws(FeatureGates.ParsingError) {
             return try FeatureGates(parsing: self.featureGates.joined(separator: ","))

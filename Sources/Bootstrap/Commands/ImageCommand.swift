@@ -10,7 +10,7 @@ struct ImageCommand: AsyncParsableCommand {
         subcommands: [Import.self, Pull.self, List.self, Remove.self]
     )
 
-    /// Where the images are kept.
+    /// The flags that locate the image store.
     struct Flags: ParsableArguments {
         @Option(help: "The cluster's data directory.")
         var dataDir = "/var/lib/martlet"
@@ -43,7 +43,7 @@ struct ImageCommand: AsyncParsableCommand {
 
         @OptionGroup var flags: Flags
         @OptionGroup var logging: LoggingFlags
-        @Option(help: "Who stands in for registries: a directory as containerd's certs.d.")
+        @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
         var registryConfigPath = "/etc/martlet/certs.d"
         @Argument(help: "The image's name.") var name: String
 

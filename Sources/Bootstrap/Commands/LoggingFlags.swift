@@ -1,9 +1,9 @@
 internal import ArgumentParser
 internal import Logging
 
-/// How much a program tells.
+/// The log verbosity flags.
 struct LoggingFlags: ParsableArguments {
-    @Flag(name: .shortAndLong, help: "Tell more; twice tells all.")
+    @Flag(name: .shortAndLong, help: "Increase log verbosity; give twice to log everything.")
     var verbose: Int
 
     /// The program's logger: one line an event, to the standard error.

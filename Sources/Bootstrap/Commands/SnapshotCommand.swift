@@ -15,15 +15,15 @@ struct SnapshotCommand: AsyncParsableCommand {
             discussion: "Or from the state of a member that does not run: an etcd's member/snap/db, or state/state.mdb."
         )
 
-        @Argument(help: "The file.") var file: String
-        @Option(help: "The directory to make; by default the member's name and `.etcd`.") var dataDir: String?
+        @Argument(help: "The snapshot file.") var file: String
+        @Option(help: "Data directory to create; by default the member's name plus `.etcd`.") var dataDir: String?
         @Option(help: "The member's name.") var name = "default"
         @Option(help: "The members and their peer URLs.") var initialCluster = "default=http://localhost:2380"
-        @Option(help: "What tells the cluster from another one.") var initialClusterToken = "etcd-cluster"
+        @Option(help: "Cluster token, which tells this cluster from others.") var initialClusterToken = "etcd-cluster"
         @Option(help: "The member's peer URLs.") var initialAdvertisePeerUrls = "http://localhost:2380"
-        @Flag(help: "Ignore the hash behind the snapshot, which a member's own files lack.")
+        @Flag(help: "Skip checking the snapshot's trailing hash, which a member's own files lack.")
         var skipHashCheck = false
-        @Flag(help: "Leave users and roles behind, and authentication not enabled.")
+        @Flag(help: "Drop users and roles, and leave authentication disabled.")
         var dropAuth = false
 
         func run() async throws {
@@ -52,8 +52,8 @@ struct SnapshotCommand: AsyncParsableCommand {
 
         static let configuration = CommandConfiguration(abstract: "Say what a snapshot holds.")
 
-        @Argument(help: "The file.") var file: String
-        @Option(name: .shortAndLong, help: "How to print it.") var writeOut = Format.simple
+        @Argument(help: "The snapshot file.") var file: String
+        @Option(name: .shortAndLong, help: "Output format.") var writeOut = Format.simple
 
         func run() async throws {
             let status = try SnapshotStatus(path: self.file)

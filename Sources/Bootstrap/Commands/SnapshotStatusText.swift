@@ -1,6 +1,6 @@
 package import Store
 
-/// What a snapshot holds, as etcd's own tool prints it.
+/// A snapshot's status, formatted as etcd's own tool prints it.
 package struct SnapshotStatusText: Sendable {
     private let status: SnapshotStatus
 

@@ -21,10 +21,10 @@ struct UpCommand: AsyncParsableCommand {
     @Flag(help: "With --detach: also run a sample Deployment and Service, and show that they answer.")
     var sample = false
 
-    @Flag(help: "If the store's log is damaged: go on without what it has behind the damage.")
+    @Flag(help: "If the store's log is damaged, discard everything after the damage and continue.")
     var forceNewCluster = false
 
-    /// Where a cluster in the background says that it is ready: see `ReadyReport`.
+    /// The file descriptor on which a detached cluster reports readiness: see `ReadyReport`.
     @Option(help: .hidden)
     var readyDescriptor: Int32?
 

@@ -7,7 +7,7 @@ internal import Linux
 struct DirectoryMarker: Equatable, Sendable {
     static let fileName = ".martlet"
 
-    /// Whether the directory came with the cluster, and goes with it.
+    /// True if the directory was created with the cluster, and is removed with it.
     var wasMade: Bool
     /// The flags of `martlet up`, by name; empty where an earlier version wrote none.
     var flags: [String: String]

@@ -3,7 +3,7 @@ internal import Linux
 /// A directory that a cluster has for itself. Only where the cluster's marker lies is anything removed, and only by the
 /// names that Martlet gives.
 struct OwnedDirectory: Sendable {
-    /// What a directory was found to be.
+    /// The result of inspecting a directory.
     enum Content: Equatable, Sendable {
         /// It does not exist, or nothing is in it but places for disks of their own, such as an empty `store`.
         case nothing
@@ -17,16 +17,16 @@ struct OwnedDirectory: Sendable {
     let flag: String
     let path: String
     let mode: UInt32
-    /// What lies in it, for people.
+    /// A human-readable summary of its contents.
     let summary: String
-    /// What Martlet puts right into it.
+    /// The names of the top-level entries that Martlet creates.
     let names: Set<String>
     /// By one of these the directory of a version that wrote no marker is known: nothing else makes them.
     let signs: [String]
-    /// What users may put there before the first start.
+    /// The entries that users may create before the first start.
     let prepared: Set<String>
 
-    /// Where it is, behind any links that lead there.
+    /// The real path, with symlinks resolved.
     var place: String { (try? Descriptor(path: self.path, [.readOnly, .directory]))?.path ?? self.path }
 
     /// Looks at the directory; throws where the path is something else.

@@ -3,10 +3,10 @@ internal import Linux
 /// Removes files and directories, however they are spread over disks: where something is mounted, it is emptied and
 /// stays mounted. Symbolic links are removed, not followed.
 struct TreeRemoval: Sendable {
-    /// What the root directory of an ext4 file system has from the beginning.
+    /// The directory that every new ext4 file system has in its root.
     static let lostAndFound = "lost+found"
 
-    /// Where something is mounted.
+    /// The mount points.
     let mountPoints: Set<String>
 
     /// Removes a path with all that lies below it.
@@ -18,7 +18,7 @@ struct TreeRemoval: Sendable {
         }
     }
 
-    /// Whether something is mounted at the path or below it, so that it can not go.
+    /// True if there is a mount point at or below the path, so it cannot be removed.
     func holdsMount(_ path: String) -> Bool {
         self.mountPoints.contains { $0 == path || $0.hasPrefix(path + "/") }
     }

@@ -2,7 +2,7 @@ internal import Identity
 
 /// The administrator's kubeconfig on disk, which a user may have chosen to be a file of theirs.
 struct AdministratorFile: Sendable {
-    /// What kubeconfigs of Martlet call its cluster.
+    /// The cluster name in Martlet's kubeconfigs.
     static let clusterName = "martlet"
 
     let path: String
@@ -26,12 +26,12 @@ struct AdministratorFile: Sendable {
         }
     }
 
-    /// How much of the file is about one cluster.
+    /// The share of the kubeconfig that belongs to one cluster.
     enum Share {
         case nothing, part, all
     }
 
-    /// How much of the file is about the cluster with this authority; if that is gone, about any of Martlet's.
+    /// The share of the kubeconfig that belongs to the cluster with this CA; if the CA is gone, to any Martlet cluster.
     func share(ofAuthority certificatePath: String) -> Share {
         guard let file = try? Kubeconfig(path: self.path), let cluster = file.clusters[Self.clusterName] else {
             return .nothing

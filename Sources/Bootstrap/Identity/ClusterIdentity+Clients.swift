@@ -3,7 +3,7 @@ package import KubernetesClient
 internal import Transport
 
 extension ClusterIdentity {
-    /// How a component reaches the API server of its own machine.
+    /// A component's client configuration for the local API server.
     package func clientConfiguration(_ component: ClusterCertificate) -> ClientConfiguration {
         var tls = TLSClientConfiguration(trust: .authorities(pem: self.authority.certificatePEM))
         tls.certificate = self.certificate(component)

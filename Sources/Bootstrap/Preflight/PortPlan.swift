@@ -24,7 +24,7 @@ struct PortPlan {
         ]
     }
 
-    /// What is in the way of each port, with what to do about it.
+    /// The problem with each unusable port, and its remedy.
     /// - Parameter problem: why nobody can listen at a port.
     func problems(_ problem: (PortCheck.Transport, _ host: String, _ port: Int) -> PortCheck.Problem?) -> [String] {
         var problems: [String] = []

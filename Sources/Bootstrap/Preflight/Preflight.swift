@@ -56,7 +56,7 @@ struct Preflight {
         return problems
     }
 
-    /// Whether the kernel knows overlayfs, or can load it: then EINVAL tells that layers are missing.
+    /// True if the kernel has overlayfs or can load it; a test mount then fails with EINVAL for lack of layers.
     private static var hasOverlays: Bool {
         if Files.line("/proc/filesystems")?.split(separator: "\n").contains("nodev\toverlay") == true { return true }
         do throws(SyscallError) {

@@ -8,7 +8,7 @@ struct StoreRoom: Sendable {
     /// The store's directory.
     let path: String
 
-    /// What is wrong with the disk; nil when there is room. A store that exists needs none to start, or waits for it.
+    /// The disk space problem; nil when there is room. An existing store needs no free space to start, or waits for it.
     func problem() throws -> String? {
         guard !Files.exists("\(self.path)/identity") else { return nil }
         var place = self.path

@@ -4,7 +4,7 @@ internal import Linux
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.
 struct BackgroundProcess {
-    /// How long a cluster may take to become ready.
+    /// Timeout for a cluster to become ready.
     private static let startTime = Duration.seconds(120)
     private static let pollInterval = Duration.milliseconds(20)
 

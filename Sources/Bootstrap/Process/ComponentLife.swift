@@ -2,7 +2,7 @@
 struct ComponentLife {
     typealias Moment = ContinuousClock.Instant
 
-    /// How long a component must have run to count as well after a failure.
+    /// The uptime after which a component that failed counts as healthy again.
     static let steadyTime = Duration.seconds(10)
     private static let pause = (first: Duration.milliseconds(500), last: Duration.seconds(30))
 
@@ -23,7 +23,7 @@ struct ComponentLife {
         return self.nextPause
     }
 
-    /// Why the component is not well; nil when it is.
+    /// The reason the component is unhealthy; nil when it is healthy.
     func failure(now: Moment) -> String? {
         self.isSteady(now: now) ? nil : self.lastFailure
     }

@@ -8,7 +8,7 @@ struct ForegroundCluster {
     let options: ClusterOptions
     let console: Console
     let logger: Logger
-    /// Where to say that the cluster is ready, if anybody waits for it.
+    /// The file descriptor for reporting readiness, if anybody waits for it.
     let report: Descriptor?
 
     func run() async throws {

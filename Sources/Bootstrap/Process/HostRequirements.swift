@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// What a machine must have for a cluster to run on it.
+/// The host prerequisites for running a cluster.
 enum HostRequirements {
     /// Throws where something is missing, saying what to do.
     static func check() throws(BootstrapError) {

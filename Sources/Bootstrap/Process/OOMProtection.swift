@@ -1,6 +1,6 @@
 internal import Linux
 
-/// When memory runs out, the kernel ends pods before those who run them.
+/// Lowers `oom_score_adj`, so that the OOM killer takes pods before the components that run them.
 enum OOMProtection {
     /// As Kubernetes' kubelet and kube-proxy give themselves (`--oom-score-adj`). Containers have scores of their own.
     private static let score = "-999"

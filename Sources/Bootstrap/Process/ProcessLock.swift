@@ -29,7 +29,7 @@ package struct ProcessLock: ~Copyable {
         close(self.descriptor)
     }
 
-    /// Who holds the lock; nil when nobody does.
+    /// The PID of the lock holder; nil when there is none.
     package static func holder(path: String) -> Int32? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }

@@ -19,7 +19,7 @@ enum ReadyReport {
     /// Says that the cluster is ready. Whoever waited may be gone.
     static func send(to pipe: Descriptor) { try? pipe.writeAll(Self.word) }
 
-    /// Whether the cluster has said so by now; for a pipe that never makes its reader wait.
+    /// True if the cluster has reported readiness; for a non-blocking pipe.
     static func hasArrived(in pipe: Descriptor) -> Bool {
         withUnsafeTemporaryAllocation(byteCount: Self.word.count, alignment: 1) { buffer in
             ((try? pipe.read(into: buffer)) ?? 0) > 0

@@ -7,14 +7,14 @@ internal import Transport
 
 /// A cluster that another process runs: whether it is as this call wants it, and whether it is well.
 struct RunningCluster {
-    /// How long a cluster that has only just begun gets to become ready.
+    /// Timeout for a newly started cluster to become ready.
     private static let patience = Duration.seconds(20)
     private static let pollInterval = Duration.milliseconds(100)
 
-    /// What keeps a cluster from being ready.
+    /// A reason why a cluster is not ready.
     private struct Problem {
         var text: String
-        /// Whether it is so of every cluster that has only just begun.
+        /// True if the problem is normal during startup.
         var mayPass = true
     }
 
@@ -61,7 +61,7 @@ struct RunningCluster {
         }
     }
 
-    /// Why the cluster is not ready, as its API server says.
+    /// The reason the cluster is not ready, according to its API server.
     private func problem() async -> Problem? {
         do {
             let connection = try Kubeconfig(path: self.options.kubeconfigPath).connection()

@@ -14,7 +14,7 @@ internal import Subprocess
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
 struct ClusterTeardown {
-    /// How long the process has to end by itself.
+    /// The grace period for the process to exit on its own.
     private static let endTime = Duration.seconds(10)
 
     let options: ClusterOptions
@@ -89,7 +89,7 @@ struct ClusterTeardown {
         }
     }
 
-    /// What pods have mounted, the latest first. Disks that somebody mounted for the cluster stay.
+    /// Unmounts the pods' mounts, newest first. Disks that somebody mounted for the cluster stay.
     private func unmountPods() throws {
         let system = LinuxSystemCalls()
         let data = OwnedDirectory.data(self.options).place

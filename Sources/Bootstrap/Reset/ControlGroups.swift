@@ -4,7 +4,7 @@ internal import Glibc
 /// Control groups that are to go, in whatever hierarchies the machine has.
 enum ControlGroups {
     private static let root = "/sys/fs/cgroup"
-    /// How long processes that end may still be in a group.
+    /// Timeout for exiting processes to leave a cgroup.
     private static let emptyingTime = Duration.seconds(5)
 
     /// Removes the group, with the groups below it, from every hierarchy.

@@ -6,8 +6,8 @@ internal import Subprocess
     internal import SystemPackage
 #endif
 
-/// What the CNI plugin for host ports leaves in the kernel after its last port is gone: chains of its own in the table
-/// `nat`, which it never removes.
+/// The chains that the CNI host port plugin leaves in the `nat` table after its last port is gone; it never removes
+/// them.
 enum HostPortRules {
     private static let chains = ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-SETMARK", "CNI-HOSTPORT-MASQ"]
 
@@ -35,7 +35,7 @@ enum HostPortRules {
         }
     }
 
-    /// Whether a table holds nothing but base chains without rules.
+    /// True if a table holds only base chains without rules.
     static func isEmpty(_ table: String) -> Bool {
         table.split(separator: "\n").map { $0.drop(while: \.isWhitespace) }.allSatisfy { line in
             line.hasPrefix("table ") || line.hasPrefix("chain ") || line.hasPrefix("type ") || line == "}"

@@ -1,6 +1,6 @@
 internal import Linux
 
-/// What `martlet reset` removes, known before anything is touched.
+/// The plan of everything `martlet reset` removes, computed before anything is touched.
 struct ResetPlan: Sendable {
     /// One of the cluster's directories.
     struct Part: Sendable {

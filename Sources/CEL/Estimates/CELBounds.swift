@@ -1,4 +1,4 @@
-/// How large the values of a declared type may be, by what is known before any of them is seen.
+/// Static size bounds for the values of a declared type.
 package final class CELBounds: Sendable {
     /// The most that `size()` may come to; 0 where the type has none.
     package let sizeMax: UInt64

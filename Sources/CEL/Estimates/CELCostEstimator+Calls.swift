@@ -123,7 +123,7 @@ extension CELCostEstimator {
         }
     }
 
-    /// What it costs to look at each element, and at all of it where elements are texts.
+    /// The cost of traversing a list: each element, and its full length if it is a string.
     private func walk(_ target: Node) -> UInt64 {
         guard case .list(let element) = self.checker.bindings.substitute(target.type) else {
             return self.librarySize(target).cost(Self.tenth)

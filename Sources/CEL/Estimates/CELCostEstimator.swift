@@ -1,7 +1,7 @@
 /// Finds what an expression may cost at most, from the sizes that its variables may have (cel-go's `checker/cost.go`
 /// as Kubernetes 1.32 has it). Kubernetes refuses rules by this number, so it is the same, odd as it is in places.
 struct CELCostEstimator {
-    /// Where in the variables' declarations a value comes from.
+    /// A value's origin within the variable declarations.
     enum Place {
         /// From none.
         case nowhere
@@ -133,7 +133,7 @@ struct CELCostEstimator {
         return Node(cost: cost, type: .map(known.key, known.value), size: .exactly(UInt64(entries.count)))
     }
 
-    /// What each round costs is what cel-go's expansion of the macro into a fold costs.
+    /// Estimates a comprehension: each iteration costs the same as in cel-go's expansion of the macro into a fold.
     private mutating func comprehend(_ comprehension: CELComprehension) -> Node {
         let range = self.estimate(comprehension.range)
         self.scopes.append(self.variables(comprehension.variables, of: range))

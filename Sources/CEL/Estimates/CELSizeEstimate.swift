@@ -1,4 +1,4 @@
-/// How large a value may be.
+/// The estimated size range of a value.
 struct CELSizeEstimate: Hashable {
     var min: UInt64
     var max: UInt64
@@ -11,7 +11,7 @@ struct CELSizeEstimate: Hashable {
         CELSizeEstimate(min: Swift.min(self.min, other.min), max: Swift.max(self.max, other.max))
     }
 
-    /// What walking over the value costs at most.
+    /// The maximum cost of traversing the value.
     /// - Parameter factor: the cost of one of its units.
     func cost(_ factor: Double) -> UInt64 { UInt64(clampingUp: Double(self.max) * factor) }
 

@@ -1,4 +1,4 @@
-/// What the operators of arithmetic come to.
+/// Evaluation of the arithmetic operators.
 enum CELArithmetic {
     static func calculate(
         _ name: String,

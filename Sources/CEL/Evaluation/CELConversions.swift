@@ -111,7 +111,7 @@ enum CELConversions {
 }
 
 extension CELValue {
-    /// What `string(x)` gives; nil for values that have no text.
+    /// The result of `string(x)`; nil for values with no string conversion.
     var text: String? {
         switch self {
         case .string(let value): value

@@ -1,4 +1,4 @@
-/// What calls cost (cel-go's `interpreter/runtimecost.go`, Kubernetes' `cel/library/cost.go`).
+/// The runtime costs of calls (cel-go's `interpreter/runtimecost.go`, Kubernetes' `cel/library/cost.go`).
 enum CELCosts {
     /// A tenth of a size for each time it is walked over, rounded up: what walking over a text costs.
     static func tenths(_ size: UInt64, times: UInt64 = 1) -> UInt64 { (size * times + 9) / 10 }
@@ -60,8 +60,8 @@ enum CELCosts {
         }
     }
 
-    /// What a call costs beyond cel-go's count, which looks at the outermost sizes only: a value that holds the
-    /// same list many times over, or a text that grows by a product, would otherwise be walked or made for nothing.
+    /// A call's extra cost beyond cel-go's, which counts only the outermost sizes: a value that holds the same list
+    /// many times, or a string that grows multiplicatively, would otherwise be traversed or built for free.
     static func hiddenCost(of name: String, isMethod: Bool, _ arguments: [CELValue], left: UInt64) -> UInt64 {
         let free: UInt64 = 1_000
         let most = free + 10 * (min(left, CELProgram.objectCostLimit) + 1)

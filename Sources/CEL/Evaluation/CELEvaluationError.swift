@@ -1,4 +1,4 @@
-/// Why an expression has no value. The texts are those of cel-go, which Kubernetes shows to its users.
+/// A CEL evaluation error. The messages are those of cel-go, which Kubernetes shows to its users.
 package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
     case noSuchKey(String)
     case noSuchOverload
@@ -10,7 +10,7 @@ package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
     case unsignedIntegerOverflow
     case timestampOverflow
     case durationOverflow
-    /// What a function says of its arguments.
+    /// A function's error message about its arguments.
     case message(String)
     /// More was spent than the budget allows; no operator hides this one.
     case costLimitExceeded
@@ -36,6 +36,6 @@ package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
         }
     }
 
-    /// Whether the evaluation ends whatever its other parts come to.
+    /// True if the error aborts the evaluation regardless of the other operands.
     var isFinal: Bool { self == .costLimitExceeded || self == .suspended }
 }

@@ -54,7 +54,8 @@ struct CELEvaluator {
         }
     }
 
-    /// What is selected from: cel-go counts what is not itself a name with selections as an attribute of its own.
+    /// Evaluates the operand of a selection. cel-go counts an operand that is not a name with selections as a separate
+    /// attribute.
     private mutating func operand(_ expression: CELExpression) throws(CELEvaluationError) -> CELValue {
         let value = try self.evaluate(expression)
         if !expression.isAttribute { try self.spend(1) }

@@ -1,7 +1,7 @@
-/// What an evaluation came to.
+/// The result of an evaluation.
 package struct CELOutcome: Sendable {
     /// The value, or why there is none.
     package var result: Result<CELValue, CELEvaluationError>
-    /// What was spent, in cel-go's units: about one for each step, a tenth for each byte or element walked over.
+    /// The actual cost, in cel-go's units: about one per step, and a tenth per byte or element traversed.
     package var cost: UInt64
 }

@@ -11,8 +11,8 @@ enum CELTimeZone {
         "Singapore", "Turkey", "UCT", "Universal", "W-SU", "WET", "Zulu",
     ]
 
-    /// How many seconds ahead of UTC clocks were at a moment: hours and minutes as in `-02:30` or `02:30`, or those of
-    /// a zone by its name. Nil when there is no such zone.
+    /// The UTC offset in seconds at a timestamp, for a fixed offset such as `-02:30` or `02:30`, or a named time zone.
+    /// Nil when there is no such zone.
     static func offset(of zone: String, at timestamp: CELTimestamp) -> Int? {
         if zone == "UTC" || zone.isEmpty { return 0 }
         return TimeText.zoneOffset(zone) ?? TimeText.zoneOffset("+" + zone) ?? Self.named(zone, timestamp)

@@ -1,6 +1,6 @@
 /// A URL: what `url(x)` gives, read as Go's `url.ParseRequestURI` and `url.Parse` do.
 package struct CELURL: CELObject {
-    /// Why a text is none, in Go's words.
+    /// A URL parse error, in Go's wording.
     package struct Fault: Error {
         package var text: String
 
@@ -57,7 +57,7 @@ package struct CELURL: CELObject {
         self.path = String(rest)
     }
 
-    /// What is wrong with a text as a URL, in Go's words; nil when nothing is.
+    /// The error from parsing a string as a URL, in Go's wording; nil when it is valid.
     package static func complaint(_ text: String) -> String? {
         do throws(Fault) {
             _ = try CELURL(text)

@@ -1,7 +1,7 @@
 /// A regular expression of RE2's syntax, matched in time linear in the text: no expression and no text make it
 /// backtrack. It holds no captures.
 package struct LinearRegex: Sendable {
-    /// How many steps one search may take; texts and expressions of Kubernetes objects stay far below.
+    /// The step limit of one search; strings and patterns in Kubernetes objects stay far below it.
     private static let stepsMax = 5_000_000
 
     private let program: [RegexInstruction]
@@ -16,7 +16,7 @@ package struct LinearRegex: Sendable {
         self.program = program
     }
 
-    /// Whether some part of the text matches; nil when that takes too long to tell.
+    /// True if any part of the text matches; nil when the step limit is exceeded.
     package func isFound(in text: String) -> Bool? {
         var search = RegexSearch(program: self.program, text: Array(text.unicodeScalars), stepsLeft: Self.stepsMax)
         let found = search.first(from: 0, isAnyEnough: true) != nil

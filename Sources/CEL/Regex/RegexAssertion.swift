@@ -1,4 +1,4 @@
-/// What must hold of a place in the text; it takes no code point.
+/// A zero-width assertion about a position in the text.
 enum RegexAssertion: Sendable {
     case textStart, textEnd, lineStart, lineEnd, wordEdge, noWordEdge
 

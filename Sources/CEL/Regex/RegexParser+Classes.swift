@@ -72,7 +72,7 @@ extension RegexParser {
         return scalar
     }
 
-    /// What a backslash begins outside of brackets.
+    /// Parses a backslash escape outside a character class.
     mutating func escapedAtom() throws(RegexSyntaxError) -> RegexNode {
         if let set = try self.escapedClass() { return .set(set) }
         let assertion: RegexAssertion? =

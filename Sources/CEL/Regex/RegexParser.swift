@@ -1,11 +1,11 @@
 /// Reads the syntax of RE2 (github.com/google/re2/wiki/Syntax).
 struct RegexParser {
-    /// How deep groups may nest.
+    /// The maximum nesting depth of groups.
     static let depthMax = 250
-    /// How often a part may be repeated by counts, those of its parts included.
+    /// The maximum repeat count, including nested counted repetitions.
     private static let countMax = 1_000
 
-    /// What `(?ims)` and their like switch.
+    /// The inline flags, as set by `(?ims)` and the like.
     struct Flags {
         var ignoresCase = false
         var isMultiline = false
@@ -63,7 +63,7 @@ struct RegexParser {
         return parts.count == 1 ? parts[0] : parts.isEmpty ? .empty : .sequence(parts)
     }
 
-    /// How often the most repeated part of a node is repeated by counts.
+    /// The highest total repeat count of any part of a node.
     private static func repetitions(_ node: RegexNode) -> Int {
         switch node {
         case .empty, .set, .assertion: return 1
@@ -105,7 +105,7 @@ struct RegexParser {
         return value
     }
 
-    /// What stands next, by itself or in a group; several where a quotation stands.
+    /// Parses the next atom or group; a quoted literal yields several.
     private mutating func atoms() throws(RegexSyntaxError) -> [RegexNode] {
         guard let scalar = self.peek() else { return [] }
         switch scalar {

@@ -44,7 +44,7 @@ struct RegexSet: Sendable {
         self.classes += other.classes
     }
 
-    /// What the ranges leave out.
+    /// The complement of the ranges.
     private var complement: [ClosedRange<UInt32>] {
         var next: UInt32 = 0
         var gaps: [ClosedRange<UInt32>] = []

@@ -1,4 +1,4 @@
-/// Why a regular expression cannot be used, in the words of Go's `regexp`.
+/// A regular expression syntax error, worded as by Go's `regexp`.
 package struct RegexSyntaxError: Error, Equatable, CustomStringConvertible {
     enum Code: String {
         case invalidClass = "invalid character class"

@@ -1,4 +1,4 @@
-/// Why an expression cannot be compiled: all that is wrong with it.
+/// A CEL compilation error, listing all issues in the expression.
 package struct CELCompileError: Error, Equatable, CustomStringConvertible {
     /// In the order of their places; never empty.
     package var issues: [CELSyntaxError]

@@ -7,7 +7,7 @@ struct CELComprehension: Sendable {
         case existsOnePair = "existsOne"
         case transformList, transformMap, transformMapEntry
 
-        /// How many arguments the macro takes with so many variables; none when there is no such form.
+        /// The macro's arity with this many variables; nil when there is no such form.
         func arguments(variables: Int) -> ClosedRange<Int>? {
             switch (self, variables) {
             case (.all, 1), (.exists, 1), (.existsOne, 1), (.filter, 1): 2...2
@@ -18,7 +18,7 @@ struct CELComprehension: Sendable {
             }
         }
 
-        /// Whether it makes something of each element.
+        /// True if the macro transforms each element.
         var isTransforming: Bool { [.map, .transformList, .transformMap, .transformMapEntry].contains(self) }
     }
 
@@ -28,6 +28,6 @@ struct CELComprehension: Sendable {
     var variables: [String]
     /// The predicate; of a transformation the optional one of its longer form.
     var predicate: CELExpression?
-    /// What a transformation makes of an element.
+    /// The transform expression applied to each element.
     var transform: CELExpression?
 }

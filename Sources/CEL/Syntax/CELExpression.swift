@@ -24,12 +24,12 @@ struct CELExpression: Sendable {
     }
 
     var kind: Kind
-    /// Where cel-go's complaints about the node point, in code points.
+    /// The source offset at which cel-go reports errors for the node, in code points.
     var offset: Int
-    /// How many nodes lie below each other: bounds the evaluator's recursion.
+    /// The height of the subtree, which bounds the evaluator's recursion.
     var height: Int
 
-    /// Whether it is a name with selections and indices behind it, which cel-go counts as one attribute.
+    /// True for a name followed by selections and indices, which cel-go counts as one attribute.
     var isAttribute: Bool {
         switch self.kind {
         case .name: true

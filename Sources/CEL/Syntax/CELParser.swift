@@ -1,6 +1,6 @@
 /// Reads an expression by recursive descent, and expands the macros on the way (cel-spec, "Syntax", "Macros").
 struct CELParser {
-    /// How deep an expression may nest, and how many nodes may lie below each other: cel-go's recursion limit.
+    /// The maximum nesting depth and tree height of an expression: cel-go's recursion limit.
     static let maximumDepth = 250
 
     var lexer: CELLexer
@@ -161,7 +161,7 @@ struct CELParser {
         guard try self.take(mark) else { throw self.unexpected("'\(mark)'") }
     }
 
-    /// What may begin an expression, in the order in which cel-go's parser lists it.
+    /// The tokens that may start an expression, in the order in which cel-go's parser lists them.
     private static let beginnings =
         "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', "
         + "NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"

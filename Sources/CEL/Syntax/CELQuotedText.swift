@@ -1,4 +1,4 @@
-/// What stands between quotes, as it is read: a text's code points or a byte string's bytes.
+/// The contents of a quoted literal as it is scanned: a string's code points or a bytes literal's bytes.
 struct CELQuotedText {
     let isBytes: Bool
     private var text = String.UnicodeScalarView()

@@ -1,6 +1,6 @@
 /// One thing that is wrong with an expression, and where.
 package struct CELSyntaxError: Error, Equatable, CustomStringConvertible {
-    /// What is wrong.
+    /// The error message.
     package var message: String
     /// Line from 1 and column from 1, counted in code points.
     package var line: Int

@@ -1,4 +1,4 @@
-/// Which functions there are and how each may be called.
+/// The declared functions and their overloads.
 struct CELDeclarations: Sendable {
     private(set) var functions: [String: [CELOverload]] = [:]
 
@@ -13,7 +13,7 @@ struct CELDeclarations: Sendable {
         }
     }
 
-    /// Whether a name with a dot in it is a function's: `sets.contains`.
+    /// True if a qualified name is that of a function: `sets.contains`.
     func isFunction(_ name: String) -> Bool { self.functions[name] != nil }
 
     static let standard: CELDeclarations = {

@@ -1,4 +1,4 @@
-/// What an expression may name: variables with their types, and functions.
+/// The CEL environment: the typed variables and the functions available to an expression.
 package struct CELEnvironment: Sendable {
     /// By name.
     package var variables: [String: CELType]

@@ -1,8 +1,8 @@
-/// What an expression is known to come to before it is evaluated.
+/// The static type of a CEL expression.
 package indirect enum CELType: Hashable, Sendable {
     /// Anything; what is done with it is checked when it is done.
     case dyn
-    /// What had an error already.
+    /// The type of an expression that already has an error.
     case error
     case null, bool, int, uint, double, string, bytes, timestamp, duration
     case list(CELType)

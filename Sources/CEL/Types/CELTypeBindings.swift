@@ -1,10 +1,10 @@
-/// What type parameters stand for, as the checker has found so far.
+/// The type parameter bindings inferred by the checker so far.
 struct CELTypeBindings {
     private var types: [String: CELType] = [:]
     /// The parameters in the order in which they were bound, so that a vain attempt can be undone.
     private var order: [String] = []
 
-    /// Whether a value of a type may stand where another is wanted; binds parameters on the way.
+    /// True if the given type is assignable to the wanted one; binds type parameters along the way.
     mutating func assign(_ wanted: CELType, from given: CELType) -> Bool {
         self.assign([wanted], from: [given])
     }
@@ -54,7 +54,7 @@ struct CELTypeBindings {
         return true
     }
 
-    /// Whether a type is made of a parameter, which then cannot stand for it.
+    /// The occurs check: true if a type contains a parameter, which then cannot be bound to it.
     private func holds(_ type: CELType, _ name: String) -> Bool {
         switch self.resolved(type) {
         case .parameter(let other): other == name

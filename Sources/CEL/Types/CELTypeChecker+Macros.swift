@@ -68,7 +68,7 @@ extension CELTypeChecker {
         }
     }
 
-    /// What cel-go's expansion of the macro does with the predicate takes a truth value only.
+    /// Checks that the predicate is a `bool`, as cel-go's expansion of the macro requires.
     private mutating func checkPredicate(
         _ macro: CELComprehension.Macro,
         _ type: CELType,

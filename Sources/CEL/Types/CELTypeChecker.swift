@@ -77,7 +77,7 @@ struct CELTypeChecker {
         return self.field(field, of: type, isOptional: isOptional, offset)
     }
 
-    /// What a field of a value of a type comes to.
+    /// The result type of selecting a field from a type.
     mutating func field(_ field: String, of type: CELType, isOptional: Bool, _ offset: Int) -> CELType {
         let type = self.bindings.substitute(type)
         if case .optional(let inner) = type {

@@ -2,17 +2,17 @@
 package protocol CELObject: Sendable {
     /// The name of the type, as declarations name it.
     var typeName: String { get }
-    /// What `string(x)` gives; nil when there is no such overload.
+    /// The result of `string(x)`; nil when there is no such overload.
     var text: String? { get }
-    /// What the cost of an operation on it counts.
+    /// The size used for cost accounting.
     var size: Int { get }
     /// A method's value. Throws `noSuchOverload` for what it has not.
     func call(_ method: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> CELValue
     /// A field's value; nil when there is none.
     func field(_ name: String) throws(CELEvaluationError) -> CELValue?
-    /// Whether it is the same value.
+    /// True if the values are equal.
     func equals(_ other: any CELObject) -> Bool
-    /// What a method's call costs.
+    /// The cost of a method call.
     func cost(of method: String, _ arguments: [CELValue]) -> UInt64
 }
 

@@ -34,7 +34,7 @@ package struct CELTimestamp: Hashable, Sendable, Comparable {
         return CELTimestamp(seconds: seconds, nanoseconds: Int32(nanoseconds))
     }
 
-    /// How much later it is than another; nil when that is more than a duration holds.
+    /// The duration since another timestamp; nil on overflow.
     func distance(from other: CELTimestamp) -> CELDuration? {
         let (scaled, isOver) = (self.seconds - other.seconds).multipliedReportingOverflow(by: 1_000_000_000)
         let (sum, isSumOver) = scaled.addingReportingOverflow(Int64(self.nanoseconds) - Int64(other.nanoseconds))

@@ -25,7 +25,7 @@ extension CELValue: Equatable {
         }
     }
 
-    /// How two values lie to each other.
+    /// The ordering of two values.
     enum Order: Equatable { case less, equal, greater, unordered }
 
     /// The order of two values; nil when their types have none. A NaN is unordered with every number.

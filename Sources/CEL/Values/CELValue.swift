@@ -38,7 +38,7 @@ package indirect enum CELValue: Sendable {
         }
     }
 
-    /// What the cost of an operation counts: code points, bytes, elements or entries; 1 for everything else.
+    /// The size used for cost accounting: code points, bytes, elements or entries; 1 for everything else.
     var size: Int {
         switch self {
         case .string(let text): text.unicodeScalars.count
@@ -66,7 +66,7 @@ package indirect enum CELValue: Sendable {
         return sum
     }
 
-    /// Whether it is the zero of its type, for which `optional.ofNonZeroValue` gives none.
+    /// True for the zero value of its type, for which `optional.ofNonZeroValue` gives none.
     var isZero: Bool {
         switch self {
         case .null: true

@@ -9,15 +9,15 @@ struct ApplyCommand: SessionCommand {
         abstract: "Apply a configuration to a resource by file name or stdin."
     )
 
-    /// Where kubectl, and so mctl, keeps the manifest that was applied last.
+    /// The annotation in which kubectl, and so mctl, keeps the last applied manifest.
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
     private static let conflictRetriesMax = 5
 
     @OptionGroup var global: GlobalOptions
     @OptionGroup var files: ManifestOptions
-    @Flag(name: .long, help: "Let the server apply.") var serverSide = false
+    @Flag(name: .long, help: "Use server-side apply.") var serverSide = false
     @Flag(name: .long, help: "With --server-side: take fields over from other managers.") var forceConflicts = false
-    @Option(name: .long, help: "The name of the manager of the fields.") var fieldManager: String?
+    @Option(name: .long, help: "The field manager's name.") var fieldManager: String?
 
     func run(_ session: Session) async throws {
         guard !self.files.isEmpty else { throw CommandError("must specify one of -f and -k") }

@@ -18,7 +18,7 @@ struct CopyCommand: SessionCommand {
     var container: String?
     @Flag(name: .long, help: "Do not preserve ownership and permissions in the container.")
     var noPreserve = false
-    @Option(name: .long, help: "How often to resume copying from a container; negative: without end.")
+    @Option(name: .long, help: "Number of times to resume a copy from a container; negative: no limit.")
     var retries = 0
 
     func run(_ session: Session) async throws {

@@ -22,7 +22,7 @@ struct DeleteCommand: SessionCommand {
     @Flag(name: .long, help: "Signal the resources to shut down now.") var now = false
     @Flag(name: .long, help: "Delete at once, without waiting for the kubelet.") var force = false
     @Flag(name: .long, help: "Treat \"resource not found\" as a successful delete.") var ignoreNotFound = false
-    @Option(name: .long, help: "background, orphan or foreground.") var cascade = "background"
+    @Option(name: .long, help: "Cascading deletion mode: background, orphan or foreground.") var cascade = "background"
     @Flag(name: .long, inversion: .prefixedNo, help: "Wait for the resources to be gone.") var wait = true
     @Option(name: [.short, .long], help: "Output mode: name, for shorter output.") var output: String?
 
@@ -88,7 +88,7 @@ struct DeleteCommand: SessionCommand {
 
     private var selects: Bool { self.all || !self.selector.isEmpty || !self.fieldSelector.isEmpty }
 
-    /// What the command line names, and what is wrong with the rest of its files.
+    /// The objects named on the command line, and the errors in the rest of its files.
     private func targets(_ session: Session) async throws -> ([Target], [any Error]) {
         let served = try await session.discover()
         guard self.files.isEmpty else {

@@ -59,7 +59,7 @@ struct GetCommand: SessionCommand {
         }
     }
 
-    /// What to ask for; in the order of the command line.
+    /// The API requests to send, in command line order.
     private func requests(
         _ session: Session,
         _ served: ServedResources,

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// What `label` and `annotate` take and do.
+/// The arguments and logic shared by `label` and `annotate`.
 struct MetadataChange: ParsableArguments {
     @Argument(help: "TYPE NAME … or TYPE/NAME …, then KEY=VALUE, or KEY- to remove it.") var arguments: [String]
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""

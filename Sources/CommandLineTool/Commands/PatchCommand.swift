@@ -15,8 +15,8 @@ struct PatchCommand: SessionCommand {
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
     @Option(name: [.short, .long], help: "The patch to be applied to the resource, in JSON or YAML.") var patch = ""
     @Option(name: .long, help: "A file with the patch.") var patchFile: String?
-    @Option(name: .long, help: "json, merge or strategic.") var type = "strategic"
-    @Option(name: .long, help: "The part of the resource to patch, such as status.") var subresource: String?
+    @Option(name: .long, help: "Patch type: json, merge or strategic.") var type = "strategic"
+    @Option(name: .long, help: "The subresource to patch, such as status.") var subresource: String?
     @Option(name: [.short, .long], help: "Output format: yaml, json or name.") var output: String?
 
     func run(_ session: Session) async throws {

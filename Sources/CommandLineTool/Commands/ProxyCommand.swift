@@ -19,9 +19,10 @@ struct ProxyCommand: SessionCommand {
     @Option(name: [.short, .long], help: "The port to listen on; 0: any that is free.") var port = defaultPort
     @Option(name: .long, help: "The IP address to listen on.") var address = "127.0.0.1"
     @Option(name: [.short, .long], help: "A unix socket to listen on instead.") var unixSocket = ""
-    @Option(name: .long, help: "The prefix of the API's paths here.") var apiPrefix = "/"
+    @Option(name: .long, help: "URL path prefix for the proxied API.") var apiPrefix = "/"
     @Option(name: [.short, .long], help: "A directory whose files are served too.") var www = ""
-    @Option(name: [.customShort("P"), .long], help: "The prefix of the files' paths.") var wwwPrefix = "/static/"
+    @Option(name: [.customShort("P"), .long], help: "URL path prefix for the files of --www.") var wwwPrefix =
+        "/static/"
     @Option(name: .long, help: "Regular expressions of paths to accept.") var acceptPaths = "^.*"
     @Option(name: .long, help: "Regular expressions of paths to reject, even if accepted.")
     var rejectPaths = "^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach"

@@ -11,14 +11,14 @@ struct TopCommand: AsyncParsableCommand {
     )
 }
 
-/// What both take.
+/// The options shared by `top node` and `top pod`.
 struct TopOptions: ParsableArguments {
     @Argument(help: "NAME") var names: [String] = []
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
     @Option(name: .long, help: "Sort by cpu or memory.") var sortBy = ""
     @Flag(name: .long, help: "Don't print headers.") var noHeaders = false
 
-    /// How the lines are sorted; nil: by name.
+    /// The sort order; nil: by name.
     var order: UsageOrder? { UsageOrder(rawValue: self.sortBy) }
 
     /// Refuses what kubectl refuses.

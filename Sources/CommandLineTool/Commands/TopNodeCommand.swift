@@ -13,7 +13,7 @@ struct TopNodeCommand: SessionCommand {
 
     @OptionGroup var global: GlobalOptions
     @OptionGroup var options: TopOptions
-    @Flag(name: .long, help: "Measure by the nodes' capacity instead of what pods can get.") var showCapacity = false
+    @Flag(name: .long, help: "Measure usage against node capacity instead of allocatable.") var showCapacity = false
 
     func run(_ session: Session) async throws {
         try self.options.check("node")

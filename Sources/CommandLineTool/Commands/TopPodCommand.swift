@@ -10,7 +10,7 @@ struct TopPodCommand: SessionCommand {
         abstract: "Display resource (CPU/memory) usage of pods.",
         aliases: ["pods", "po"]
     )
-    /// How long a pod may be unknown before that is told as a fault.
+    /// The time a pod may lack metrics before that is reported as an error.
     private static let delay = Duration.seconds(120)
 
     @OptionGroup var global: GlobalOptions
@@ -64,7 +64,7 @@ struct TopPodCommand: SessionCommand {
         (metadata.namespace, metadata.name)
     }
 
-    /// What stands before a line's name.
+    /// The namespace and pod columns that precede a row's name.
     private func place(_ namespace: String, _ pod: String) -> [String] {
         (self.allNamespaces ? [namespace] : []) + (self.containers ? [pod] : [])
     }

@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// How much of a copy has come.
+/// The number of bytes of a copy received so far.
 final class CopyProgress: Sendable {
     private let bytes = Mutex(0)
 

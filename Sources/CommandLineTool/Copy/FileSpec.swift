@@ -1,4 +1,4 @@
-/// What `cp` copies from or to: `PATH`, `POD:PATH` or `NAMESPACE/POD:PATH`.
+/// A source or destination of `cp`: `PATH`, `POD:PATH` or `NAMESPACE/POD:PATH`.
 struct FileSpec: Hashable, Sendable {
     var namespace: String?
     /// Nil for a file of this machine.

@@ -23,7 +23,7 @@ enum SlashPath {
         return self.clean(other.isEmpty ? path : "\(path)/\(other)")
     }
 
-    /// What a path is in.
+    /// A path's parent directory.
     static func directory(_ path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return self.clean(String(path[...slash]))
@@ -43,7 +43,7 @@ enum SlashPath {
         return String(path.hasPrefix("/") ? path.dropFirst() : path)
     }
 
-    /// Whether a path lies in a directory, or is it. Both are clean.
+    /// True if a path is the directory or is inside it. Both must be clean.
     static func lies(_ path: String, in directory: String) -> Bool {
         if path == directory { return true }
         if directory == "." { return !path.hasPrefix("/") && path != ".." && !path.hasPrefix("../") }

@@ -5,10 +5,10 @@ internal import Linux
 struct TreeReceiver: Sendable {
     private static let chunkBytes = 256 << 10
 
-    /// What stands before every name: the path in the pod, as tar writes it.
+    /// The prefix of every entry name: the path in the pod, as tar writes it.
     var prefix: String
     var destination: String
-    /// What the pod is to be called in a hint.
+    /// The copy's source, used to name the pod in a hint.
     var source: FileSpec
     var terminal: any Terminal
 

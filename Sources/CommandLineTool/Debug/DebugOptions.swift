@@ -21,12 +21,13 @@ struct DebugOptions: ParsableArguments {
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep liveness probes in a copy.") var keepLiveness = false
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep readiness probes in a copy.") var keepReadiness = false
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep startup probes in a copy.") var keepStartup = false
-    @Option(name: .long, help: "legacy, general, baseline, netadmin, restricted or sysadmin.") var profile = "legacy"
+    @Option(name: .long, help: "Debug profile: legacy, general, baseline, netadmin, restricted or sysadmin.")
+    var profile = "legacy"
     @Flag(name: [.short, .long], help: "Suppress informational messages.") var quiet = false
     @Flag(name: .long, help: "With --copy-to: delete the original.") var replace = false
     @Flag(name: .long, help: "With --copy-to: put the copy on the same node.") var sameNode = false
     @Option(name: .long, help: "With --copy-to: CONTAINER=IMAGE, separated by commas.") var setImage: [String] = []
-    @Flag(name: .long, inversion: .prefixedNo, help: "With --copy-to: one process namespace.")
+    @Flag(name: .long, inversion: .prefixedNo, help: "With --copy-to: share the process namespace between containers.")
     var shareProcesses: Bool?
     @Flag(name: [.customShort("i"), .long], help: "Keep stdin open.") var stdin = false
     @Option(name: .long, help: "See the processes of this container.") var target = ""

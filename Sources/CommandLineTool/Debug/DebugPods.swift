@@ -9,7 +9,7 @@ struct DebugPods {
     var options: DebugOptions
     var profile: DebugProfile
     var command: [String]
-    /// What `--custom` names.
+    /// The partial container spec from `--custom`.
     var custom: JSONValue?
     var terminal: any Terminal
 

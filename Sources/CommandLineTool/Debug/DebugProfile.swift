@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a container for debugging may do: kubectl's `--profile`.
+/// The debug profile, which sets a debug container's privileges: kubectl's `--profile`.
 enum DebugProfile: String, Sendable, CaseIterable {
     case legacy, general, baseline, netadmin, restricted, sysadmin
 

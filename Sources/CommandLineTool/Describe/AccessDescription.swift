@@ -3,7 +3,7 @@ internal import Wire
 
 /// `kubectl describe` of roles and of their bindings; neither has events.
 struct AccessDescription {
-    /// What rules are about: a resource, one object of it, or a path.
+    /// The target of RBAC rules: a resource, a named object of it, or a non-resource URL.
     private struct Place: Hashable {
         var group = ""
         var resource = ""

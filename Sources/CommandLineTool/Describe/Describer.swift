@@ -26,7 +26,7 @@ struct Describer {
         }
     }
 
-    /// What runs pods; nil for other kinds.
+    /// Describes a pod or workload; nil for other kinds.
     private func workload(_ object: Message, _ events: [[String]]) async throws -> String? {
         switch object.schema {
         case CoreV1.Pod.schema:

@@ -36,7 +36,7 @@ extension Description {
         self.values("Topology Spread Constraints:", lines, level: level)
     }
 
-    /// What the descriptions of most kinds begin with.
+    /// Writes the metadata header that starts the descriptions of most kinds.
     mutating func head(_ metadata: MetaV1.ObjectMeta) {
         self.line(0, "Name:", metadata.name)
         self.line(0, "Namespace:", metadata.namespace)

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct IngressDescription {
     /// A service that the ingress names.
     struct Backend: Sendable {
-        /// What the server said where it could not be read.
+        /// The Service, or the server's error if it could not be read.
         var service: Result<CoreV1.Service, StatusError>
         var slices: [DiscoveryV1.EndpointSlice]
     }

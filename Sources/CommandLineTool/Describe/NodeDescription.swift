@@ -6,7 +6,7 @@ struct NodeDescription {
     var node: CoreV1.Node
     /// The pods that are bound to the node.
     var pods: [CoreV1.Pod]
-    /// What the kubelet renews to show that it lives.
+    /// The node's Lease, which the kubelet renews as its heartbeat.
     var lease: CoordinationV1.Lease?
     var now: Instant
 

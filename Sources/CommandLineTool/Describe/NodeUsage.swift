@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What the pods of a node ask for, beside what the node has.
+/// The resources requested by a node's pods, compared with the node's own.
 struct NodeUsage {
     /// Requests, or limits.
     private typealias Amounts = (CoreV1.ResourceRequirements) -> [String: Resource.Quantity]

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// How many pods of a workload are in each phase: "1 Running / 0 Waiting / 0 Succeeded / 0 Failed".
+/// A workload's pod counts by phase: "1 Running / 0 Waiting / 0 Succeeded / 0 Failed".
 struct PodCounts: CustomStringConvertible {
     var pods: [CoreV1.Pod]
 

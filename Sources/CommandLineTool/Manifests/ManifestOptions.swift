@@ -37,7 +37,7 @@ struct ManifestOptions: ParsableArguments {
         return (manifests, problems.isEmpty ? [] : [CommandFailures(problems)])
     }
 
-    /// What asks for the objects of all files, in order. What is wrong with the others joins `failures`.
+    /// The API requests for the objects of all files, in order. Errors for the others are appended to `failures`.
     ///
     /// - Parameter namespace: what `--namespace` says, if it is given.
     func requests(
@@ -90,7 +90,7 @@ struct ManifestOptions: ParsableArguments {
         return items.flatMap(Self.objects)
     }
 
-    /// Why a document is no object at all.
+    /// The reason a document is not a Kubernetes object at all.
     private static func problem(_ document: JSONValue) -> String? {
         guard document.object != nil else { return "invalid object to validate" }
         let missing = ["apiVersion", "kind"].filter { document[$0]?.string?.isEmpty ?? true }.map { "\($0) not set" }

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 struct ManifestText: Sendable {
     /// Without empty ones.
     private(set) var documents: [JSONValue] = []
-    /// Why the rest could not be read.
+    /// The error that prevented reading the rest.
     private(set) var failure: String?
 
     init(_ bytes: [UInt8]) {
@@ -54,7 +54,8 @@ struct ManifestText: Sendable {
         return Array(String(decoding: units, as: UTF16.self).utf8)
     }
 
-    /// What stands between the lines that begin with `---` and hold nothing else but space and a comment.
+    /// Splits at YAML document separators: lines that begin with `---` and hold nothing else but whitespace and a
+    /// comment.
     private static func parts(_ bytes: [UInt8]) -> [ArraySlice<UInt8>] {
         var parts: [ArraySlice<UInt8>] = []
         var start = bytes.startIndex

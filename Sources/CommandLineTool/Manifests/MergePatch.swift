@@ -2,7 +2,7 @@ internal import KubernetesAPI
 
 /// JSON merge patches (RFC 7386).
 enum MergePatch {
-    /// What makes one value the other; nil where they are equal.
+    /// The merge patch that turns one value into the other; nil if they are equal.
     static func difference(from old: JSONValue, to new: JSONValue) -> JSONValue? {
         guard old != new else { return nil }
         guard case .object(let before) = old, case .object(let after) = new else { return new }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What `apply` makes of an object: the live one, changed in what the user's manifest says and has said before.
+/// The three-way merge of `apply`: the live object, updated from the user's current and last applied manifests.
 ///
 /// Fields that the last applied manifest had and the new one has not are removed; fields that only the server knows
 /// stay. Lists with a merge key are merged element by element, as a strategic merge patch does; others are replaced.

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// What kubectl logs rather than prints.
+/// A message that kubectl logs rather than prints.
 enum LogLine {
     /// An error with its cause: `E1127 02:32:03.123456    4711 mctl] "Unhandled Error" err="…"`.
     static func error(_ message: String, _ cause: String) -> String {

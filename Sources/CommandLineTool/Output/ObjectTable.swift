@@ -16,7 +16,7 @@ struct ObjectTable: Hashable, Sendable {
         var metadata: JSONValue
     }
 
-    /// What to ask for; servers that know no tables send objects.
+    /// The `Accept` header; servers without Table support send objects.
     static let accepted = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 
     /// Empty in all events of a watch but the first.

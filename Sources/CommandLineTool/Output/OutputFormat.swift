@@ -21,6 +21,6 @@ enum OutputFormat: Hashable {
         }
     }
 
-    /// Whether a list of nothing is something to print.
+    /// True if this format prints an empty list.
     var showsEmptyLists: Bool { self == .yaml || self == .json }
 }

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// Where a command writes to.
+/// A command's output destination.
 package protocol Terminal: Sendable {
     /// Writes bytes as they are, of whatever encoding.
     func write(_ bytes: [UInt8])
@@ -14,7 +14,7 @@ extension Terminal {
 
 /// Standard output and standard error.
 package struct StandardTerminal: Terminal {
-    /// What a shell reports of a program that SIGPIPE ended, as it ends kubectl.
+    /// The exit status that a shell reports for a program killed by SIGPIPE, as kubectl is.
     private static let brokenPipe = 128 + SIGPIPE
 
     package init() {}

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What something uses of processors and memory.
+/// CPU and memory usage.
 struct UsageAmounts: Hashable, Sendable {
     var processors = Quantity.zero
     var memory = Quantity.zero
@@ -13,7 +13,7 @@ struct UsageAmounts: Hashable, Sendable {
         self.memory = usage["memory"]?.amount ?? .zero
     }
 
-    /// What all containers of a pod use.
+    /// The total usage of a pod's containers.
     init(sumOf containers: [MetricsV1beta1.ContainerMetrics]) {
         self = containers.reduce(UsageAmounts()) { $0 + UsageAmounts($1.usage) }
     }

@@ -3,7 +3,7 @@ internal import NIOCore
 /// An address of this machine to listen on.
 struct ListenAddress: Hashable, Sendable {
     var host: String
-    /// Whether others may stand in for it: `localhost` is two addresses, of which one is enough.
+    /// True if another address can substitute for this one: `localhost` is two addresses, of which one is enough.
     var isOptional: Bool
 
     var isIPv6: Bool { self.host.contains(":") }

@@ -1,6 +1,6 @@
 internal import Foundation
 
-/// Which requests a proxy lets through: lists of regular expressions, separated by commas.
+/// The proxy's request filter: comma-separated lists of regular expressions.
 struct ProxyFilter: Sendable {
     private var acceptedPaths: [NSRegularExpression]
     private var rejectedPaths: [NSRegularExpression]

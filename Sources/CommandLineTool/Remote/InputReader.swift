@@ -16,7 +16,7 @@ struct InputReader: Sendable {
         self.cancellation = try Descriptor.pipe()
     }
 
-    /// What comes next; nil at the end, when it cannot be read, or when the task is cancelled.
+    /// The next chunk of input; nil at EOF, on a read error, or when the task is cancelled.
     func next() async -> ByteBuffer? {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in

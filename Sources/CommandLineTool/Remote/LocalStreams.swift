@@ -8,9 +8,9 @@ struct LocalStreams: Sendable {
     static let input: Int32 = STDIN_FILENO
     static let output: Int32 = STDOUT_FILENO
 
-    /// Whether standard input goes to the command.
+    /// True if standard input is passed to the command.
     var hasInput: Bool
-    /// Whether the terminal is the command's, key by key.
+    /// True if the terminal is in raw mode, passing each key to the command.
     var isRaw: Bool
 
     /// Says so when there is no terminal to hand over.

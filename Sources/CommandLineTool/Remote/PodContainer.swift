@@ -1,11 +1,11 @@
 internal import KubernetesAPI
 
-/// Which of a pod's containers a command means.
+/// The container of a pod that a command targets.
 struct PodContainer: Sendable {
     private static let defaultAnnotation = "kubectl.kubernetes.io/default-container"
 
     var name: String
-    /// Whether it has a terminal.
+    /// True if the container has a TTY.
     var hasTerminal: Bool
     var isEphemeral = false
 

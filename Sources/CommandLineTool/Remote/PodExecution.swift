@@ -39,7 +39,7 @@ struct PodExecution: Sendable {
         return request
     }
 
-    /// What asks for streams to and from a container.
+    /// The API request that opens streams to and from a container.
     static func request(_ subresource: String, _ pod: CoreV1.Pod, container: String) -> APIRequest {
         var request = APIRequest(
             .get,

@@ -1,9 +1,9 @@
 internal import Core
 internal import KubernetesAPI
 
-/// How well a pod serves, among those of one workload: the greater, the better.
+/// A pod's rank among those of one workload: the greater, the better suited.
 struct PodRank: Comparable {
-    /// What the pod is wanted for.
+    /// The purpose for which a pod is selected.
     enum Purpose: Sendable {
         /// To run something in it or to connect to it.
         case attaching

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What a command line names in a pod's place: the pod itself, or what makes or serves pods.
+/// A command's pod argument: the pod itself, or a workload or Service that selects pods.
 struct PodTarget: Sendable {
     private static let selecting: Set<String> = [
         "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Deployment", "Job", "Service",

@@ -3,7 +3,7 @@ internal import Core
 
 /// `--pod-running-timeout`.
 struct PodWaitOptions: ParsableArguments {
-    @Option(name: .long, help: "How long (like 5s, 2m, or 3h) to wait until at least one pod is running.")
+    @Option(name: .long, help: "Timeout for at least one pod to be running, such as 5s, 2m or 3h.")
     var podRunningTimeout = "1m0s"
 
     /// - Throws: `CommandError` for what is no duration greater than zero.

@@ -11,7 +11,7 @@ struct RemoteCommand: Sendable {
 
     private static let subprotocols = [ChannelProtocol(version: 5).name, ChannelProtocol(version: 4).name]
 
-    /// What the command reads; nil: nothing.
+    /// The command's standard input; nil: none.
     var input: InputReader?
     var output: Sink
     /// Nil on a terminal, where both outputs come as one.

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import NIOCore
 
-/// What the server says of a remote command once it has ended: a `Status` in JSON.
+/// The exit status of a remote command, as sent by the server: a `Status` in JSON.
 enum RemoteStatus {
     private static let nonZeroExitCode = "NonZeroExitCode"
     private static let exitCodeCause = "ExitCode"

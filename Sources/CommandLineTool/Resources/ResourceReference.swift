@@ -1,6 +1,6 @@
 internal import KubernetesClient
 
-/// What a command line names: kinds, and names of objects of them.
+/// A resource type and object names given on the command line.
 struct ResourceReference: Hashable, Sendable {
     var resource: ServedResource
     /// Empty: all objects of the kind.
@@ -24,7 +24,7 @@ struct ResourceReference: Hashable, Sendable {
         return resources.map { ResourceReference(resource: $0, names: names) }
     }
 
-    /// What asks for each of the named objects.
+    /// A GET request for each named object.
     func requests(namespace: String?) -> [(ServedResource, APIRequest)] {
         self.names.map { name in
             (self.resource, APIRequest(.get, self.resource.groupVersionResource, namespace: namespace, name: name))

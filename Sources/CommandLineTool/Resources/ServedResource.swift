@@ -54,7 +54,7 @@ extension ServedResource {
         )
     }
 
-    /// What discovery says of a resource.
+    /// Creates a resource from its discovery entry.
     init(_ found: APIDiscoveryV2.APIResourceDiscovery, group: String, version: String) {
         self.init(
             group: group,

@@ -40,7 +40,7 @@ struct ServedResources: Sendable {
         self.resources.first { $0.groupVersionKind == kind }
     }
 
-    /// What `.version.group` or `.group` leaves.
+    /// The resources that match a `.version.group` or `.group` suffix.
     private func resources(of group: String) -> [ServedResource] {
         let exact = self.resources.filter { "\($0.version).\($0.group)" == group }
         if !exact.isEmpty { return exact }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// How far a rollout is, in kubectl's words.
+/// A rollout's progress, in kubectl's wording.
 struct RolloutStatus: Hashable, Sendable {
     var text: String
     var isDone = false

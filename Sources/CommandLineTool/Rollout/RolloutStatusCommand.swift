@@ -11,7 +11,7 @@ struct RolloutStatusCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
     @Flag(name: [.short, .long], inversion: .prefixedNo, help: "Watch the rollout until it is done.") var watch = true
-    @Option(name: .long, help: "How long to watch, such as 90s or 5m; 0s: for ever.") var timeout = "0s"
+    @Option(name: .long, help: "Watch timeout, such as 90s or 5m; 0s: none.") var timeout = "0s"
     @Option(name: .long, help: "The revision that a deployment is to run; 0: the latest.") var revision: Int64 = 0
 
     func run(_ session: Session) async throws {

@@ -13,7 +13,7 @@ struct RolloutWorkload {
     /// `deployments.apps "web"`.
     var quoted: String { "\(self.resource.groupResource) \"\(self.object.objectMeta.name)\"" }
 
-    /// Whether its pods are rolled out by revisions.
+    /// True if the workload rolls out its pods by revisions.
     var hasRevisions: Bool {
         [AppsV1.Deployment.schema, AppsV1.DaemonSet.schema, AppsV1.StatefulSet.schema].contains(self.object.schema)
     }
@@ -29,7 +29,7 @@ struct RolloutWorkload {
     }
 }
 
-/// What all rollout commands take: objects by type and name; of a type alone, all there are.
+/// The arguments of all rollout commands: objects by type and name; a type alone means all its objects.
 struct RolloutTargets: ParsableArguments {
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var arguments: [String] = []
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""

@@ -1,7 +1,7 @@
 internal import Identity
 internal import KubernetesAPI
 
-/// What the signers of Kubernetes sign: whose requests, for which names and uses.
+/// The rules of Kubernetes' built-in signers: the permitted subjects, names and key usages.
 enum SignerRules {
     static let client = "kubernetes.io/kube-apiserver-client"
     static let kubeletClient = "kubernetes.io/kube-apiserver-client-kubelet"
@@ -11,7 +11,7 @@ enum SignerRules {
     private static let nodes = "system:nodes"
     private static let nodePrefix = "system:node:"
 
-    /// What is wrong with a request; nil when its signer signs it.
+    /// The validation error of a CSR; nil when its signer accepts it.
     static func fault(_ request: CertificateRequest, _ spec: CertificatesV1.CertificateSigningRequestSpec) -> String? {
         switch spec.signerName {
         case Self.client:

@@ -197,7 +197,7 @@ package struct CronJobController: Controller {
         return "\(text.dropLast())\(seconds < 0 ? "-" : "+")\(digits.joined(separator: ":"))"
     }
 
-    /// How far a zone is ahead of UTC at a moment; nil for zones that nobody knows. Schedules without one are in UTC.
+    /// A time zone's UTC offset as a function of time; nil for unknown zones. Schedules without a zone are in UTC.
     private static func offset(_ name: String?) -> ((Instant) -> Duration)? {
         guard let name else { return { _ in .zero } }
         guard let zone = TimeZone(identifier: name) else { return nil }

@@ -48,7 +48,7 @@ extension CronSchedule {
         return latest
     }
 
-    /// Where both are restricted, a day has to be of either kind.
+    /// True if the day matches the schedule. If both day of month and day of week are restricted, either may match.
     private static func includes(_ time: CivilTime, _ days: Field, _ weekdays: Field) -> Bool {
         let isDay = days.values.contains(time.day)
         let isWeekday = weekdays.values.contains(time.weekday)

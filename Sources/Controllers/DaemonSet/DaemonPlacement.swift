@@ -38,7 +38,7 @@ struct DaemonPlacement {
         }
     }
 
-    /// What daemons put up with that other pods do not.
+    /// The extra tolerations that DaemonSet pods get.
     private static func daemonTolerations(hostNetwork: Bool) -> [CoreV1.Toleration] {
         var wanted = [
             ("not-ready", "NoExecute"), ("unreachable", "NoExecute"), ("disk-pressure", "NoSchedule"),

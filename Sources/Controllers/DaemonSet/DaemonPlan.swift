@@ -66,7 +66,7 @@ struct DaemonPlan {
         return self.surgeMax > 0 ? self.surges : self.replacements
     }
 
-    /// How many nodes may have a new pod beside an old one that is available.
+    /// The resolved `maxSurge`: the number of nodes that may run a new pod beside an available old one.
     private var surgeMax: Int {
         guard self.set.spec.updateStrategy.type != "OnDelete" else { return 0 }
         return self.set.spec.updateStrategy.rollingUpdate?.maxSurge?.scaled(of: self.wanted.count, roundUp: true) ?? 0
@@ -116,7 +116,7 @@ struct DaemonPlan {
         return status
     }
 
-    /// When the next pod has been ready for long enough.
+    /// The time at which the next pod becomes available (`minReadySeconds`).
     var nextAvailability: Instant? {
         let moments = self.wanted.flatMap(self.staying).compactMap {
             $0.availableFrom(minReadySeconds: self.set.spec.minReadySeconds, now: self.now)
@@ -124,7 +124,7 @@ struct DaemonPlan {
         return moments.filter { $0 > self.now }.min()
     }
 
-    /// When the next failed pod has been left for long enough.
+    /// The time at which the next failed pod's replacement delay ends.
     func nextFailure(delay: Duration) -> Instant? {
         self.failed.map { $0.metadata.creationTimestamp.instant.happened(by: self.now) + delay }
             .filter { $0 > self.now }.min()

@@ -6,7 +6,7 @@ internal import Wire
 /// Keeps one pod of a daemon set on every node that it belongs on.
 package struct DaemonSetController: Controller {
     package static let name = "daemonset-controller"
-    /// How long a pod that failed is left before it is replaced.
+    /// The delay before a failed pod is replaced.
     private static let failureDelay = Duration.seconds(10)
 
     /// Makes the controller.

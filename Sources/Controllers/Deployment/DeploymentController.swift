@@ -35,7 +35,7 @@ package struct DeploymentController: Controller {
         return step.result
     }
 
-    /// What one pass does.
+    /// The actions of one reconcile pass.
     private struct Step {
         var result = Reconciliation()
         /// The replica set that it makes.

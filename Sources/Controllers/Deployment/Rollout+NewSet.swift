@@ -45,7 +45,7 @@ extension Rollout {
         return .create(.create(set, onSuccess: size > 0 ? scaled : nil, onFailure: failed), name: name)
     }
 
-    /// What becomes of the wish for a new replica set.
+    /// The outcome of trying to create the new ReplicaSet.
     enum NewSet {
         case create(Write, name: String)
         /// Its name is taken: another has to be found.

@@ -58,7 +58,7 @@ extension Rollout {
         return Array(zip(sorted, sizes))
     }
 
-    /// How much a replica set grows if it keeps its share of all pods that there may be.
+    /// A ReplicaSet's growth under proportional scaling, which keeps its share of the maximum pod count.
     private func growth(of set: AppsV1.ReplicaSet) -> Int {
         guard self.desired > 0 else { return -set.replicas }
         var before = set.metadata.annotations[DeploymentLabels.maxReplicas].flatMap { Int32($0) } ?? 0

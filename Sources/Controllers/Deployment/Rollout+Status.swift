@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// What is told about a rollout: counts and conditions.
+/// The Deployment's status: replica counts and conditions.
 extension Rollout {
     /// The deployment's status at `now`. `created`: the name of the replica set that is being made in this step.
     func status(created: String?, now: Instant) -> AppsV1.DeploymentStatus {
@@ -59,7 +59,7 @@ extension Rollout {
         }
     }
 
-    /// What keeps a replica set from having its pods is the deployment's trouble, too; the new one's comes first.
+    /// Copies a ReplicaSet's `ReplicaFailure` condition to the Deployment; the new ReplicaSet takes precedence.
     private func setReplicaFailure(_ status: inout AppsV1.DeploymentStatus) {
         let type = AppsV1.ReplicaSetStatus.replicaFailure
         let sets = (self.newSet.map { [$0] } ?? []) + self.oldSets
@@ -120,7 +120,7 @@ extension Rollout {
         }
     }
 
-    /// When the rollout counts as stuck if nothing happens; nil when it is done, paused, or counts as stuck already.
+    /// The progress deadline; nil when the rollout is complete, paused, or has already exceeded it.
     func progressDeadline(_ status: AppsV1.DeploymentStatus) -> Instant? {
         guard self.tracksProgress, !self.deployment.spec.paused, !self.isComplete(status),
             let condition = status.condition("Progressing"), condition.reason != "NewReplicaSetAvailable",

@@ -36,9 +36,9 @@ struct Rollout {
     var desired: Int { Int(self.deployment.spec.replicas ?? 1) }
     var isRolling: Bool { self.deployment.spec.strategy.type != "Recreate" }
 
-    /// How many pods there may be beyond the desired.
+    /// The resolved `maxSurge`: the number of pods allowed above the desired count.
     var maxSurge: Int { self.isRolling ? self.fenceposts.surge : 0 }
-    /// How many of the desired pods may be missing.
+    /// The resolved `maxUnavailable`: the number of desired pods that may be unavailable.
     var maxUnavailable: Int { self.isRolling ? min(self.fenceposts.unavailable, self.desired) : 0 }
 
     private var fenceposts: (surge: Int, unavailable: Int) {
@@ -63,7 +63,7 @@ struct Rollout {
         sets.reduce(0) { $0 + Int($1.status.availableReplicas) }
     }
 
-    /// How many pods the new replica set is to have next, as its strategy lets it grow.
+    /// The new ReplicaSet's next replica count, as far as the strategy lets it scale up.
     var newReplicas: Int {
         guard self.isRolling else { return self.desired }
         let current = Int(self.newSet?.spec.replicas ?? 0)

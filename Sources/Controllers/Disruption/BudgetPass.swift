@@ -5,21 +5,21 @@ internal import Wire
 
 /// One look at a disruption budget and the pods that it counts.
 struct BudgetPass {
-    /// How long an eviction that was allowed may take to show.
+    /// Timeout for an allowed eviction to show as a pod deletion.
     private static let deletionTimeout = Duration.seconds(120)
 
     let budget: PolicyV1.PodDisruptionBudget
     let pods: [CoreV1.Pod]
-    /// What is to be told in any case.
+    /// Events to record in any case.
     let events: [EventNote]
     let now: Instant
 
-    /// Whether the number of pods that there are to be counts, and not that of those that are there.
+    /// True if the budget is based on the controllers' desired scale rather than the number of existing pods.
     var dependsOnScale: Bool {
         self.budget.spec.maxUnavailable != nil || self.budget.spec.minAvailable?.isString ?? false
     }
 
-    /// What follows where the pods' controllers want `scale`; it does not count unless the budget depends on it.
+    /// The reconciliation given the `scale` of the pods' controllers, which is ignored unless the budget depends on it.
     func reconciliation(_ scale: PodScale) -> Reconciliation {
         var result = Reconciliation()
         result.events = self.events

@@ -69,7 +69,7 @@ package struct DisruptionController: Controller {
 }
 
 extension PolicyV1.PodDisruptionBudget {
-    /// Whether a pod with these labels is one of the budget's.
+    /// True if the PodDisruptionBudget's selector matches these pod labels.
     fileprivate func counts(_ labels: [String: String]) -> Bool {
         (try? LabelSelector(self.spec.selector))?.matches(labels) ?? false
     }

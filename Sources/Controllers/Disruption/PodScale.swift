@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// How many pods there are to be of those that a budget counts: the sizes of all that control them.
+/// The expected pod count of a PodDisruptionBudget: the total scale of its pods' controllers.
 struct PodScale {
     /// Something that controls pods and whose size is not known yet.
     struct Unread {
@@ -18,7 +18,7 @@ struct PodScale {
     private(set) var unread: [Unread] = []
     /// There are pods that nothing controls.
     private(set) var hasUnmanagedPods = false
-    /// Why the number cannot be told.
+    /// The reason the count cannot be determined.
     private(set) var failure: String?
 
     var total: Int { self.sizes.values.reduce(0, +) }

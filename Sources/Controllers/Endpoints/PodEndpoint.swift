@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// What a service makes of one pod: an address, the numbers of its ports, and whether it can serve.
+/// A pod as a Service endpoint: its address, port numbers and readiness.
 struct PodEndpoint: Hashable {
     /// A port as the pod has it.
     struct Port: Hashable, Comparable {

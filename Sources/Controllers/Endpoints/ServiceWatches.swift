@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What both views of a service's pods depend on: the services, and the pods that their selectors find.
+/// The watches shared by the Endpoints and EndpointSlice controllers: Services and the pods they select.
 enum ServiceWatches {
     static let all: [Watch<ObjectKey>] = [
         .objects(CoreV1.Service.self),

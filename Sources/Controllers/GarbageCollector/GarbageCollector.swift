@@ -10,9 +10,9 @@ package struct GarbageCollector: Controller {
     package static let name = "garbage-collector-controller"
     static let foreground = "foregroundDeletion"
     static let orphan = "orphan"
-    /// How soon an owner of a kind that nobody serves is looked for again.
+    /// Retry interval for an owner whose kind is not served.
     private static let unknownPeriod = Duration.seconds(30)
-    /// How soon dependents are looked for again that are not all in sight.
+    /// Retry interval while the dependents are not yet fully listed.
     private static let listingPeriod = Duration.milliseconds(100)
 
     private let graph: OwnerGraph

@@ -3,9 +3,9 @@ package import KubernetesClient
 
 /// Any object of the cluster.
 package struct GarbageKey: Hashable, Comparable, Sendable, CustomStringConvertible {
-    /// What it is.
+    /// The object's resource.
     package var resource: GroupVersionResource
-    /// Which one.
+    /// The object's namespace and name.
     package var object: ObjectKey
 
     /// Names an object.

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Who owns whom, as the informers have seen it.
+/// The graph of owner references, as seen by the informers.
 struct OwnerGraph {
     /// An object with the resource it is of.
     struct Node {
@@ -38,7 +38,7 @@ struct OwnerGraph {
         return nodes
     }
 
-    /// What is known of an owner that an object in `namespace` names.
+    /// The known state of an owner referenced by an object in `namespace`.
     func state(of reference: MetaV1.OwnerReference, namespace: String, _ world: borrowing World) -> Owner {
         guard let key = self.key(of: reference, namespace: namespace, world) else { return .unknown }
         guard let owner = world[key.resource][key.object] else { return .absent(key) }
@@ -73,7 +73,7 @@ struct OwnerGraph {
         return world.customResources.first { $0.groupKind == kind.groupKind }.map { ($0.resource, $0.isNamespaced) }
     }
 
-    /// Whether a reference names an object that exists, but in another namespace, where it cannot be an owner.
+    /// True if an owner reference names an object that exists, but in another namespace, where it cannot be an owner.
     func isMisplaced(
         _ reference: MetaV1.OwnerReference,
         namespace: String,

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// How often an index of a job had failed before a pod, as the pod's annotations say it.
+/// The failure counts of a Job's completion index before a pod, from the pod's annotations.
 struct IndexFailures: Hashable {
     /// Those that count towards the limit of the index.
     var counted = 0

@@ -6,7 +6,7 @@ internal import Wire
 /// Runs pods until so many of them have succeeded.
 package struct JobController: Controller {
     package static let name = "job-controller"
-    /// What `managedBy` says of jobs that are this controller's.
+    /// The `managedBy` value of the Jobs that this controller manages.
     private static let manager = "kubernetes.io/job-controller"
     /// Pods made or deleted at a time; the rest follows.
     private static let burstMax = 500

@@ -4,7 +4,7 @@ enum JobLabels {
     static let controllerUID = "batch.kubernetes.io/controller-uid"
     static let jobName = "batch.kubernetes.io/job-name"
     static let completionIndex = "batch.kubernetes.io/job-completion-index"
-    /// How often the pod's index has failed before, where indexes have limits of their own.
+    /// The annotation with the number of earlier failures of the pod's index, under `backoffLimitPerIndex`.
     static let failureCount = "batch.kubernetes.io/job-index-failure-count"
     /// The same for failures that the job's pod failure policy ignores.
     static let ignoredFailureCount = "batch.kubernetes.io/job-index-ignored-failure-count"

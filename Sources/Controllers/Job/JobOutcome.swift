@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// How a job ends, once that is decided.
+/// A Job's final outcome, once decided.
 struct JobOutcome: Hashable {
     var isSuccess: Bool
     var reason: String
@@ -44,7 +44,7 @@ struct JobOutcome: Hashable {
         self.message = message
     }
 
-    /// What was decided earlier.
+    /// The outcome already recorded in the Job's conditions.
     init?(decided status: BatchV1.JobStatus) {
         for (type, isSuccess) in [("SuccessCriteriaMet", true), ("FailureTarget", false)] {
             guard let condition = status.conditions.first(where: { $0.type == type && $0.status == "True" }) else {

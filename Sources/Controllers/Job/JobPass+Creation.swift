@@ -32,7 +32,7 @@ extension JobPass {
         for place in pod.spec.containers.indices { Self.tellIndex(&pod.spec.containers[place]) }
     }
 
-    /// How often an index has failed, as its next pod is to know it.
+    /// The failure counts of an index, to be recorded on its next pod.
     private func failures(of index: Int) -> IndexFailures {
         guard let predecessor = self.predecessors[index] else { return IndexFailures() }
         var failures = predecessor.indexFailures

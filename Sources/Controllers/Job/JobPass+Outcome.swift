@@ -2,11 +2,11 @@ internal import Core
 internal import KubernetesAPI
 
 extension JobPass {
-    /// How the job ends by what has been counted; nil while it goes on. Several criteria may be met at once: failures
-    /// come first.
+    /// The Job's outcome by the current counts; nil while it is still running. If several criteria are met at once,
+    /// failure takes precedence.
     var outcome: JobOutcome? { self.failure ?? self.success }
 
-    /// When the job may no longer be active.
+    /// The deadline set by `activeDeadlineSeconds`.
     var deadline: Instant? {
         guard !self.isSuspended, let seconds = self.job.spec.activeDeadlineSeconds,
             let start = self.updated.status.startTime

@@ -21,8 +21,8 @@ struct JobPass {
     private(set) var completedIndexes: IndexSet
     /// The indexes that are not tried again; nil where all have one limit together.
     private(set) var failedIndexes: IndexSet?
-    /// Where indexes have limits of their own: the pods that failed last and have no successor yet, by their indexes.
-    /// They are held until then, because the successor goes on counting the index' failures where they stopped.
+    /// Under `backoffLimitPerIndex`, the last failed pod of each index that has no replacement yet. It is retained
+    /// until then, because the replacement continues its failure count.
     private(set) var predecessors: [Int: CoreV1.Pod] = [:]
 
     private var noted: BatchV1.UncountedTerminatedPods
@@ -99,7 +99,7 @@ struct JobPass {
 
     // MARK: Deciding
 
-    /// How many pods are to be active.
+    /// The desired number of active pods.
     private var wantedActive: Int {
         let parallelism = Int(self.job.spec.parallelism ?? 1)
         guard let completions = self.job.spec.completions else {

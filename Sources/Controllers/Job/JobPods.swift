@@ -52,7 +52,7 @@ struct JobPods {
         return index
     }
 
-    /// When the pod that failed last did so.
+    /// The time of the latest pod failure.
     var lastFailure: Instant? {
         self.all.filter { $0.status.phase == "Failed" }.map(Self.end).max()
     }
@@ -65,7 +65,7 @@ struct JobPods {
         }
     }
 
-    /// When a pod that has ended did so.
+    /// The finish time of a terminated pod.
     static func end(_ pod: CoreV1.Pod) -> Instant {
         let ends = pod.status.containerStatuses.compactMap { $0.state.terminated?.finishedAt.instant }
         return ends.max() ?? pod.metadata.deletionTimestamp?.instant ?? pod.metadata.creationTimestamp.instant

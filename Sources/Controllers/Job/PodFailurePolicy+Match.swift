@@ -5,7 +5,7 @@ extension BatchV1.PodFailurePolicy {
     struct Match: Hashable {
         /// `FailJob`, `FailIndex`, `Ignore` or `Count`.
         var action: String
-        /// What a job says that fails by it.
+        /// The message of a Job that fails by this rule.
         var message: String
     }
 

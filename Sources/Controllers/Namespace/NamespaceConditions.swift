@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// What holds a namespace that is being deleted, as its conditions tell.
+/// The content and finalizers that block a terminating namespace, as reported in its conditions.
 struct NamespaceConditions {
     private let contents: [String]
     private let finalizers: [String]

@@ -7,7 +7,7 @@ internal import Wire
 package struct NamespaceController: Controller {
     package static let name = "namespace-controller"
     static let finalizer = "kubernetes"
-    /// How often a namespace is looked at that something still holds.
+    /// Retry interval for a namespace whose deletion is still blocked.
     private static let retryPeriod = Duration.seconds(5)
 
     private let contents: [GroupVersionResource]
@@ -28,7 +28,7 @@ package struct NamespaceController: Controller {
             + self.contents.filter { $0 != CoreV1.Event.resource }.map { Watch($0, keys: Self.work) }
     }
 
-    /// What goes may have been the last that held its namespace.
+    /// Maps a deleted object to its namespace: it may have been the last one blocking the namespace's deletion.
     private static func work(_ change: ObjectChange, _ world: borrowing World) -> [ObjectKey] {
         guard change.new == nil else { return [] }
         let key = ObjectKey(name: change.metadata.namespace)

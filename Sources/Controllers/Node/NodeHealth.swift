@@ -2,9 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// What a node's heartbeats and conditions mean: which conditions nobody vouches for any more, and which taints follow.
+/// A node's health, from its heartbeats and conditions: the conditions that have gone stale, and the resulting taints.
 struct NodeHealth {
-    /// What the kubelet vouches for.
+    /// The node conditions that the kubelet maintains.
     private static let vouched = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"]
     /// The taints that this controller manages.
     private static let managed: Set<String> = [

@@ -69,7 +69,7 @@ package struct NodeLifecycleController: Controller {
         return result
     }
 
-    /// Whether pods have to leave a node.
+    /// True if pods must be evicted from the node.
     private func evicts(_ health: NodeHealth, in zone: NodeZone, now: Instant) -> Bool {
         guard let ready = health.ready, ready.status != "True" else { return false }
         return self.monitor.admitEviction(in: zone, isUnderWay: health.isEvicting, now: now)

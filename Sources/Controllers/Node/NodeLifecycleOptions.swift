@@ -1,10 +1,10 @@
-/// When nodes count as silent, and how fast they may lose their pods; with the defaults of kube-controller-manager.
+/// The node heartbeat grace periods and eviction rates, with the defaults of kube-controller-manager.
 package struct NodeLifecycleOptions: Sendable {
-    /// How often nodes are looked at (`--node-monitor-period`).
+    /// Interval between node health checks (`--node-monitor-period`).
     package var monitorPeriod = Duration.seconds(5)
-    /// How long a node may be silent (`--node-monitor-grace-period`).
+    /// Grace period for a node without heartbeats (`--node-monitor-grace-period`).
     package var monitorGracePeriod = Duration.seconds(50)
-    /// How long a new node may take before it is heard of first (`--node-startup-grace-period`).
+    /// Grace period for a new node's first heartbeat (`--node-startup-grace-period`).
     package var startupGracePeriod = Duration.seconds(60)
     /// Nodes of a zone that may lose their pods in a second (`--node-eviction-rate`).
     package var evictionRate = 0.1

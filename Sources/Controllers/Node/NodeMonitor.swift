@@ -3,8 +3,8 @@ internal import KubernetesAPI
 internal import Synchronization
 internal import Wire
 
-/// What this process itself has seen of the nodes' lives. Clocks of other machines are not compared: a sign of life, or
-/// a taint, counts from the moment at which it was first seen here.
+/// Node heartbeats as observed by this process. Other machines' clocks are not compared: a heartbeat or a taint counts
+/// from the moment it was first seen here.
 ///
 /// After a break in which this process saw nothing it knows nothing: all counts from its return. A node controller that
 /// was suspended must not blame the nodes.
@@ -23,7 +23,7 @@ package final class NodeMonitor: Sendable {
         /// Since when nodes have had their taints of effect `NoExecute`, by node and `name(of:)`.
         var taints: [String: [String: Instant]] = [:]
         var isClusterDisrupted = false
-        /// When the next node of a zone may lose its pods.
+        /// The earliest time, per zone, at which the next node's pods may be evicted.
         var nextEvictions: [String: Instant] = [:]
     }
 
@@ -94,7 +94,7 @@ package final class NodeMonitor: Sendable {
         }
     }
 
-    /// Whether a node of a zone that is not ready may lose its pods now.
+    /// True if the pods of a NotReady node in this zone may be evicted now.
     /// - Parameter isUnderWay: it is losing them already. If not, and it may, that counts against the zone's rate.
     func admitEviction(in zone: NodeZone, isUnderWay: Bool, now: Instant) -> Bool {
         self.look(now: now) { state in

@@ -6,7 +6,7 @@ internal import Wire
 /// A failure domain: the nodes of one region and zone, by their topology labels. Where many of them are not ready at a
 /// time, the network is the likelier fault than the nodes.
 struct NodeZone {
-    /// How much of a zone is not ready.
+    /// A zone's disruption state, by its share of NotReady nodes.
     enum State { case normal, partialDisruption, fullDisruption }
 
     /// Nodes that do not count, as virtual ones.

@@ -10,9 +10,9 @@ package struct PodGarbageController: Controller {
     package typealias Key = PodGarbageKey
 
     package static let name = "pod-garbage-collector-controller"
-    /// How long a node may be missing before its pods count as lost: it may only be registering anew.
+    /// The quarantine time before a missing node's pods count as orphaned: the node may only be re-registering.
     static let quarantine = Duration.seconds(40)
-    /// How often it is looked whether the node is there again, and whether what was to go has gone.
+    /// Interval for rechecking whether the node is back and pending deletions have completed.
     static let checkPeriod = Duration.seconds(10)
     private static let outOfServiceTaint = "node.kubernetes.io/out-of-service"
 

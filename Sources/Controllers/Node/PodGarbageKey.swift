@@ -1,6 +1,6 @@
 package import KubernetesClient
 
-/// What the pod garbage collector looks at.
+/// A work item of the pod garbage collector.
 package enum PodGarbageKey: Hashable, Comparable, Sendable {
     /// A pod that is being deleted, perhaps without anybody who stops it.
     case pod(ObjectKey)

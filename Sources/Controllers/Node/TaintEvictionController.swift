@@ -71,7 +71,7 @@ package struct TaintEvictionController: Controller {
         return result
     }
 
-    /// When the pod has to go; nil when it may stay.
+    /// The pod's eviction time; nil when it may stay.
     private func evictionTime(_ pod: CoreV1.Pod, on node: CoreV1.Node, now: Instant) -> Instant? {
         let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
         guard !taints.isEmpty else { return nil }

@@ -1,20 +1,20 @@
 package import KubernetesAPI
 package import Wire
 
-/// What wants a number of pods of one template: a replica set, or a replication controller, its predecessor.
+/// An object that maintains replicas of one pod template: a ReplicaSet, or its predecessor, a ReplicationController.
 package protocol ReplicaOwner: TypedMessage {
     /// The name of the controller that is in charge of these objects.
     static var controllerName: String { get }
 
     /// The pods that are wanted.
     var replicas: Int { get }
-    /// What finds them.
+    /// The pods' label selector.
     var podSelector: MetaV1.LabelSelector? { get }
-    /// What they are made from.
+    /// The pod template.
     var podTemplate: CoreV1.PodTemplateSpec { get }
-    /// How long they have to be ready before they count as available.
+    /// The seconds a pod must be ready before it counts as available.
     var minReadySeconds: Int32 { get }
-    /// How far it has got; both kinds tell the same.
+    /// The replica status, which is the same for both kinds.
     var replicaStatus: AppsV1.ReplicaSetStatus { get set }
 }
 

@@ -24,7 +24,7 @@ struct CountedKind: Sendable {
         world[self.resource].objects(by: ObjectIndex.namespace.name, namespace)
     }
 
-    /// Whether a change frees, or takes, something that admission did not charge.
+    /// True if a change releases or consumes quota that admission did not account for.
     func matters(_ change: ObjectChange, now: Instant) -> Bool {
         guard let old = change.old else { return false }
         guard let new = change.new else { return true }

@@ -11,7 +11,7 @@ internal import Wire
 package struct ResourceQuotaController: Controller {
     package static let name = "resourcequota-controller"
     static let resyncInterval = Duration.seconds(300)
-    /// How soon is counted again what is not all in sight.
+    /// Retry interval for counting objects that are not yet fully listed.
     private static let listingPeriod = Duration.milliseconds(100)
 
     private let clock: any WallClock

@@ -4,18 +4,18 @@ internal import Wire
 
 /// The templates that a daemon set or stateful set has had, each kept as a ControllerRevision.
 struct RevisionHistory {
-    /// What tells a daemon set's revisions apart, and the pods of both kinds of sets.
+    /// The revision hash label on a DaemonSet's ControllerRevisions, and on the pods of DaemonSets and StatefulSets.
     static let hashLabel = "controller-revision-hash"
-    /// What tells a stateful set's revisions apart.
+    /// The hash label on a StatefulSet's ControllerRevisions.
     static let statefulHashLabel = "controller.kubernetes.io/hash"
 
     /// All revisions, the oldest first.
     let revisions: [AppsV1.ControllerRevision]
     /// The name's last part for the present template, which its pods are labelled with.
     let hash: String
-    /// How often a new revision's name was taken by another template; the set's status keeps it.
+    /// The number of times a new revision's name collided with another template's; kept in the set's status.
     let collisionCount: Int32?
-    /// What has to be written before pods of the present template are made.
+    /// The writes required before pods of the current template are created.
     let writes: [Write]
 
     private let owner: String

@@ -6,7 +6,7 @@ internal import Wire
 struct Claim<Dependent: TypedMessage> {
     /// Owned, and found by the selector.
     var owned: [Dependent] = []
-    /// What makes orphans that the selector finds the owner's, and lets those go that it finds no more.
+    /// The writes that adopt orphans matching the selector and release objects that no longer match.
     var writes: [Write] = []
 
     private let finalizer: String?

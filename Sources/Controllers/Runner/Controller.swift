@@ -4,7 +4,7 @@ package import KubernetesClient
 /// Keeps one kind of object as its spec says. A controller decides and does nothing: the runner calls `reconcile` when
 /// something it watches has changed, and carries out what that returns.
 package protocol Controller: Sendable {
-    /// What names a piece of work, usually an object.
+    /// The work queue key, usually that of an object.
     associatedtype Key: Hashable & Comparable & Sendable = ObjectKey
 
     /// The controller's name in logs: `replicaset-controller`.
@@ -13,11 +13,12 @@ package protocol Controller: Sendable {
     /// The component that its events come from; the controller's name unless it says otherwise.
     static var eventSource: String { get }
 
-    /// What it looks at, and which work a change of that makes.
+    /// The controller's watches, which map changes to work keys.
     var watches: [Watch<Key>] { get }
 
-    /// What is to be done about `key`. Called after every change that a watch maps to it, and possibly more often, so
-    /// the answer must follow from `world` and `now` alone. The world holds all that this process wrote before.
+    /// Reconciles `key` and returns the actions to take. Called after every change that a watch maps to it, and
+    /// possibly more often, so the result must follow from `world` and `now` alone. The world reflects all earlier
+    /// writes of this process.
     func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation
 
     /// Runs `decide`, which takes a snapshot and reconciles one key. By default keys are reconciled concurrently; a

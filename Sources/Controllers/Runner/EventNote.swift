@@ -4,16 +4,16 @@ package import Wire
 
 /// An event to be recorded.
 package struct EventNote: Hashable, Sendable {
-    /// What ends the message that is only known once the write is done.
+    /// A message suffix that is known only once the write is done.
     package enum Suffix: Hashable, Sendable {
         case nothing
         /// The name of the object that was written.
         case name
-        /// What went wrong.
+        /// The write's error.
         case error
     }
 
-    /// What the event is about.
+    /// The event's involved object.
     package var object: CoreV1.ObjectReference
     /// News or trouble.
     package var type: EventType
@@ -21,7 +21,7 @@ package struct EventNote: Hashable, Sendable {
     package var reason: String
     /// A sentence for people.
     package var message: String
-    /// What is added to the message once it is known.
+    /// The suffix appended to the message once it is known.
     package var suffix: Suffix
 
     /// Describes an event about an object.

@@ -1,16 +1,16 @@
 package import Core
 
-/// What a controller wants done.
+/// The result of a reconcile: the actions a controller requests.
 package struct Reconciliation: Sendable {
     /// In this order; the first that fails ends the attempt, and the work is tried again later.
     package var writes: [Write] = []
     /// The write that follows them whatever became of them: a status. It is given what went wrong.
     package var conclusion: (@Sendable (_ failure: String?) -> Write?)?
-    /// What is told whatever becomes of the writes.
+    /// Events to record regardless of the writes' outcome.
     package var events: [EventNote] = []
-    /// What has to be read first; the rest of this does not count then, but what follows from the answers.
+    /// Scales to read first; if set, the reconciliation derived from them replaces the rest of this one.
     package var inquiry: ScaleInquiry?
-    /// When to look again, even if nothing changes.
+    /// The time to requeue, even if nothing changes.
     package var requeueAt: Instant?
 
     /// Nothing to do.

@@ -4,9 +4,9 @@ package import Wire
 
 /// A resource that a controller looks at.
 package struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
-    /// What is watched; nil for all custom resources.
+    /// The watched resource; nil for all custom resources.
     package let resource: GroupVersionResource?
-    /// How the controller looks its objects up.
+    /// The indexes by which the controller looks objects up.
     package let indexes: [ObjectIndex]
     /// The work that a change of an object of a resource makes; the world has the change in it already.
     package let keys: @Sendable (GroupVersionResource, ObjectChange, borrowing World) -> [Key]
@@ -46,7 +46,7 @@ extension Watch where Key == ObjectKey {
         Watch(T.resource, indexes: indexes) { change, _ in [ObjectKey(change.metadata)] }
     }
 
-    /// What is read along, without making work.
+    /// A watch that makes objects readable without enqueuing work.
     package static func reading<T: TypedMessage>(_ type: T.Type, indexes: [ObjectIndex] = []) -> Watch {
         Watch(T.resource, indexes: indexes) { _, _ in [] }
     }

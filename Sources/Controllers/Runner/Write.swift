@@ -28,11 +28,11 @@ package struct Write: Hashable, Sendable {
         case requireAllowed(AuthorizationV1.SubjectAccessReviewSpec)
     }
 
-    /// What is done.
+    /// The action to perform.
     package var action: Action
-    /// What is told when it is done.
+    /// The event to record on success.
     package var onSuccess: EventNote?
-    /// What is told when it is refused.
+    /// The event to record if the write is rejected.
     package var onFailure: EventNote?
     /// Refusals that mean that there is nothing left to do.
     package var tolerated: Set<StatusReason> = []
@@ -82,8 +82,8 @@ package struct Write: Hashable, Sendable {
         return write
     }
 
-    /// Whether a refusal means that there is nothing left to do. What a namespace that is going refuses would go with
-    /// it.
+    /// True if the error means that there is nothing left to do. An object rejected by a terminating namespace would be
+    /// deleted with it.
     func tolerates(_ error: StatusError) -> Bool {
         self.tolerated.contains(error.reason) || (self.tolerated.contains(.notFound) && error.isOfFormerObject)
             || error.isNamespaceTerminating

@@ -61,7 +61,7 @@ struct WriteExecutor: Sendable {
         }
     }
 
-    /// How many replicas an object is to have, whatever its kind.
+    /// Reads the `scale` subresource, the desired replica count, of an object of any kind.
     func scale(of key: ObjectKey, in resource: GroupVersionResource) async throws -> AutoscalingV1.Scale {
         let scale = try await self.client.get(
             resource,

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What makes one pod of a stateful set different from the others: its name, its host name and its volumes.
+/// The stable identity of a StatefulSet's pod: its name, hostname and volumes.
 struct StatefulIdentity {
     private let set: AppsV1.StatefulSet
     private let number: Int

@@ -106,7 +106,7 @@ struct StatefulPods {
         return status
     }
 
-    /// When the next pod has been ready for long enough.
+    /// The time at which the next pod becomes available (`minReadySeconds`).
     var nextAvailability: Instant? {
         let minimum = self.set.spec.minReadySeconds
         let moments = self.pods.values.compactMap { $0.availableFrom(minReadySeconds: minimum, now: self.now) }

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What is to be done about one claim. Pure.
+/// The binding decision for one PersistentVolumeClaim. Pure.
 struct ClaimBinding {
     let claim: CoreV1.PersistentVolumeClaim
 

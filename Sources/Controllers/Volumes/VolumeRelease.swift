@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What is to be done about one volume: how it stands, and what becomes of it when its claim is gone. Pure.
+/// The reconciliation of one PersistentVolume: its phase, and its reclaiming once its claim is gone. Pure.
 struct VolumeRelease {
     let volume: CoreV1.PersistentVolume
     let now: Instant

@@ -1,14 +1,14 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Whether this node has what a pod needs: the scheduler has looked, but not for pods that name their node themselves,
-/// and things change. Pure.
+/// The admission check that a pod fits this node. The scheduler has checked too, but not for pods that set `nodeName`
+/// themselves, and things change. Pure.
 struct NodeFit {
     let node: CoreV1.Node
-    /// Who is on the node already.
+    /// The pods already on the node.
     let others: [CoreV1.Pod]
 
-    /// Why a pod is not let in; nil when it is. What the node cannot do without comes in however little is left.
+    /// The reason to reject a pod; nil when it is admitted. Critical pods are admitted however few resources are left.
     func refusal(of pod: CoreV1.Pod) -> PodEnd? {
         if let name = pod.spec.os?.name, name != "linux" {
             return .rejection("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS")
@@ -31,7 +31,7 @@ struct NodeFit {
         return nil
     }
 
-    /// Whether a pod of this node can have the resources that it has there.
+    /// Decides whether an in-place resize to the resources in `pod` fits this node.
     func answer(toResizeOf pod: CoreV1.Pod) -> PodResize.Admission {
         if NodeFit(node: self.node, others: []).shortage(for: pod) != nil { return .infeasible }
         return self.shortage(for: pod) == nil ? .granted : .deferred

@@ -1,10 +1,10 @@
 internal import KubernetesAPI
 internal import Linux
 
-/// Which kernel parameters pods may set: those that nobody outside of the pod feels, and what the node's owner allows
-/// beyond. Pure.
+/// The sysctls that pods may set: the safe ones, which have no effect outside the pod, and those that the node's owner
+/// also allows. Pure.
 struct SysctlAllowList: Sendable {
-    /// What of a pod's own a parameter belongs to, as messages name it.
+    /// The Linux namespace that a sysctl belongs to, as named in messages.
     private enum Namespace: String {
         case communication = "IPC"
         case network = "Net"
@@ -31,7 +31,7 @@ struct SysctlAllowList: Sendable {
     private var names = Set(Self.safe)
     private var prefixes: [String] = []
 
-    /// What any node allows.
+    /// Allows only the safe sysctls, as every node does.
     init() {}
 
     /// - Parameter unsafe: what is allowed beside the safe ones, as in `kernel.msgmax` and `net.core.*`.
@@ -47,7 +47,7 @@ struct SysctlAllowList: Sendable {
         }
     }
 
-    /// Why a pod is not let in; nil when it is.
+    /// The reason to reject a pod; nil when it is admitted.
     func refusal(of pod: CoreV1.Pod) -> PodEnd? {
         for sysctl in pod.spec.securityContext?.sysctls ?? [] {
             guard let problem = self.problem(with: NamespacePin.Parameter.dotted(sysctl.name), in: pod.spec) else {

@@ -6,7 +6,7 @@ internal import Wire
 /// words that Kubernetes' events carry.
 struct CRIClient: Sendable {
     private let rpc: GRPCClient
-    /// How long any call but a pull or a stop may take.
+    /// Timeout of every CRI call except pulls and stops.
     private let timeout: Duration
 
     init(_ rpc: GRPCClient, timeout: Duration = .seconds(120)) {
@@ -49,7 +49,7 @@ struct CRIClient: Sendable {
         throw CRIError(incomplete: complaint())
     }
 
-    /// Who makes control groups, as the runtime has it; nil when it is too old to tell.
+    /// The runtime's cgroup driver; nil when it is too old to report one.
     func cgroupDriver() async throws(CRIError) -> CgroupDriver? {
         do throws(CRIError) {
             let response = try await self.call(CRI.RuntimeService.runtimeConfig, CRI.RuntimeConfigRequest())
@@ -180,17 +180,17 @@ struct CRIClient: Sendable {
         return try await self.call(CRI.RuntimeService.execSync, request, timeout: deadline)
     }
 
-    /// Where to run a command on streams; the URL is good once.
+    /// The single-use streaming URL for an exec.
     func exec(_ request: CRI.ExecRequest) async throws(CRIError) -> String {
         try Self.named(try await self.call(CRI.RuntimeService.exec, request).url, "URL is not set")
     }
 
-    /// Where to attach to a container.
+    /// The streaming URL for attaching to a container.
     func attach(_ request: CRI.AttachRequest) async throws(CRIError) -> String {
         try Self.named(try await self.call(CRI.RuntimeService.attach, request).url, "URL is not set")
     }
 
-    /// Where to forward ports of a sandbox.
+    /// The streaming URL for forwarding a sandbox's ports.
     func portForward(_ request: CRI.PortForwardRequest) async throws(CRIError) -> String {
         try Self.named(try await self.call(CRI.RuntimeService.portForward, request).url, "URL is not set")
     }
@@ -248,7 +248,7 @@ struct CRIClient: Sendable {
         )
     }
 
-    /// Where images are, and what they take there; nil when the runtime does not tell.
+    /// The image file system and its usage; nil when the runtime does not report it.
     func imageFileSystem() async throws(CRIError) -> CRI.FilesystemUsage? {
         try await self.call(CRI.ImageService.imageFsInfo, CRI.ImageFsInfoRequest()).imageFilesystems.first
     }

@@ -4,7 +4,7 @@ internal import RPC
 struct CRIError: Error, Sendable, CustomStringConvertible {
     /// Nil when the runtime answered, but nothing that makes sense.
     var code: GRPCCode?
-    /// What the runtime said, or what is wrong with it.
+    /// The runtime's error message, or a description of its fault.
     var message: String
 
     init(_ error: any Error) {

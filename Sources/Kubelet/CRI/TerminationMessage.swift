@@ -2,7 +2,7 @@ internal import Glibc
 internal import Linux
 internal import Wire
 
-/// What a container left as its last words: in the file made for it, or else at the end of its log.
+/// A container's termination message: from its `terminationMessagePath` file, or else the tail of its log.
 enum TerminationMessage {
     private static let bytesMax = 4096
     private static let logBytesMax = 2048

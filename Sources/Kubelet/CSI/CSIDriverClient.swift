@@ -8,7 +8,7 @@ struct CSIDriverClient: Sendable {
     private let http: HTTPClient
     private let rpc: GRPCClient
 
-    /// How long any call may take.
+    /// Timeout of every CSI call.
     private static let timeout = Duration.seconds(120)
 
     init(socket: String, logger: Logger) throws {
@@ -27,12 +27,12 @@ struct CSIDriverClient: Sendable {
         }
     }
 
-    /// Who the node is to the driver.
+    /// The node's identity according to the driver (`NodeGetInfo`).
     func nodeInfo() async throws(CRIError) -> CSI.NodeGetInfoResponse {
         try await self.call(CSI.NodeService.nodeGetInfo, CSI.NodeGetInfoRequest())
     }
 
-    /// What the driver can do on a node.
+    /// The driver's node capabilities.
     func capabilities() async throws(CRIError) -> Set<Int32> {
         let response = try await self.call(CSI.NodeService.nodeGetCapabilities, CSI.NodeGetCapabilitiesRequest())
         return Set(response.capabilities.map(\.rpc.type.rawValue))
@@ -64,7 +64,7 @@ struct CSIDriverClient: Sendable {
         _ = try await self.call(CSI.NodeService.nodeUnpublishVolume, request)
     }
 
-    /// How full a volume is, in bytes and in files.
+    /// A volume's usage, in bytes and inodes.
     func usage(_ request: CSI.NodeGetVolumeStatsRequest) async throws(CRIError) -> [CSI.VolumeUsage] {
         try await self.call(CSI.NodeService.nodeGetVolumeStats, request).usage
     }

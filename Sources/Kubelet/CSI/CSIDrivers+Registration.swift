@@ -1,7 +1,7 @@
 internal import Wire
 
 extension CSIDrivers {
-    /// What takes in drivers that have registered as plugins.
+    /// The plugin registration handler for CSI drivers.
     var handler: PluginRegistry.Handler {
         PluginRegistry.Handler(
             type: "CSIPlugin",

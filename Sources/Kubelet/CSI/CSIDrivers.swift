@@ -13,7 +13,7 @@ final class CSIDrivers: Sendable {
         var name: String
         var client: CSIDriverClient
         var capabilities: Set<Int32>
-        /// Who the node is to it.
+        /// The node's identity according to the driver (`NodeGetInfo`).
         var info: CSI.NodeGetInfoResponse
 
         func can(_ capability: CSI.NodeServiceCapability.RPC.TypeValue) -> Bool {

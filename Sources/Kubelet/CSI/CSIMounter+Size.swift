@@ -1,9 +1,9 @@
 internal import Linux
 internal import Wire
 
-/// How large volumes are, and how full.
+/// Volume size and usage.
 extension CSIMounter {
-    /// How full a volume is, where its driver says so itself.
+    /// A volume's usage, if its driver reports it.
     /// - Parameters:
     ///   - place: where it is mounted.
     ///   - directory: the pod's.
@@ -28,7 +28,7 @@ extension CSIMounter {
         )
     }
 
-    /// Whether the node has a part in making a volume larger.
+    /// True if the volume's driver supports node expansion.
     func canExpand(at place: String, ofPod directory: String) async -> Bool {
         await self.mounted(at: place, ofPod: directory)?.driver.can(.expandVolume) ?? false
     }

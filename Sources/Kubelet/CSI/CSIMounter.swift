@@ -19,7 +19,7 @@ struct CSIMounter: Sendable {
     /// Gives out a token of the pod's service account.
     typealias TokenSource = (CoreV1.ServiceAccountTokenProjection) async throws -> PayloadBuilder.Token
 
-    /// Where a volume is on the host: a directory, or for a block volume a device.
+    /// A volume's host path: a directory, or a device for a block volume.
     struct Place: Sendable {
         var path: String
         /// The driver wants to be asked again from time to time, to bring the volume up to date.
@@ -73,7 +73,7 @@ struct CSIMounter: Sendable {
         }
     }
 
-    /// What the driver is told about the volume and, where it wants to know, about the pod.
+    /// The volume context for the driver: the volume's attributes and, if the driver asks for it, pod information.
     private static func attributes(
         of volume: CSIVolume,
         for pod: CoreV1.Pod,
@@ -112,12 +112,13 @@ struct CSIMounter: Sendable {
         )
     }
 
-    /// Whether somebody has to attach the volume to the node first.
+    /// True if the volume must first be attached to the node (`attachRequired`).
     private static func isAttached(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) -> Bool {
         !volume.isEphemeral && description?.spec.attachRequired ?? true
     }
 
-    /// What the driver's controller said when it attached the volume to this node; nothing where it attaches none.
+    /// The publish context that the driver's controller returned on attaching the volume to this node; empty if the
+    /// driver does not attach.
     private func publishContext(
         _ volume: CSIVolume,
         _ description: StorageV1.CSIDriver?

@@ -1,11 +1,11 @@
 internal import Identity
 
-/// Where the directories of volumes of CSI drivers are, laid out as a kubelet's are.
+/// The paths of CSI volumes, in the kubelet's standard layout.
 struct CSIPaths: Hashable, Sendable {
     /// The kubelet's.
     let root: String
 
-    /// Where a volume is readied for all pods.
+    /// A volume's staging path, shared by all pods.
     func staging(_ volume: CSIVolume) -> String {
         if volume.isBlock { return "\(self.root)/plugins/kubernetes.io/csi/volumeDevices/staging/\(volume.name)" }
         return "\(self.root)/plugins/kubernetes.io/csi/\(volume.driver)/\(HashName.sha256(volume.handle))/globalmount"
@@ -17,7 +17,7 @@ struct CSIPaths: Hashable, Sendable {
         return "\(self.root)/pods/\(pod)/\(kind)/kubernetes.io~csi/\(volume.name)"
     }
 
-    /// What the pod sees.
+    /// The target path at which the volume is published for the pod.
     func target(_ volume: CSIVolume, pod: String) -> String {
         if volume.isBlock {
             return "\(self.root)/plugins/kubernetes.io/csi/volumeDevices/publish/\(volume.name)/\(pod)"

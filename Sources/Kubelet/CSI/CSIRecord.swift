@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Linux
 
-/// What lies beside a volume, so that any later kubelet can take it down: `vol_data.json`.
+/// The `vol_data.json` file beside a volume, which lets any later kubelet tear it down.
 struct CSIRecord: Hashable, Sendable {
     private static let name = "vol_data.json"
 
@@ -64,7 +64,7 @@ struct CSIRecord: Hashable, Sendable {
         ((try? Files.names(in: "\(root)/pods")) ?? []).flatMap { Self.all(ofPod: "\(root)/pods/\($0)").map(\.record) }
     }
 
-    /// Whether another pod has the volume. Blocking.
+    /// True if another pod uses the volume. Blocking.
     func isShared(below root: String) -> Bool {
         Self.all(below: root).contains {
             $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target

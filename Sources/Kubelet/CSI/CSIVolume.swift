@@ -5,7 +5,7 @@ internal import Wire
 /// A volume that a CSI driver manages, as a pod wants it: one that has an object of its own, or one that is made for
 /// the pod alone.
 struct CSIVolume: Hashable, Sendable {
-    /// Where a secret for the driver is.
+    /// A reference to a Secret for the driver.
     struct SecretName: Hashable, Sendable {
         var namespace: String
         var name: String
@@ -14,7 +14,7 @@ struct CSIVolume: Hashable, Sendable {
     var driver: String
     /// The driver's name for it.
     var handle: String
-    /// What its directories are called: the persistent volume, or the pod's volume.
+    /// The name used for its directories: that of the PersistentVolume, or of the pod's volume.
     var name: String
     var fsType = ""
     var isReadOnly = false
@@ -93,7 +93,7 @@ struct CSIVolume: Hashable, Sendable {
         }
     }
 
-    /// Who the volume is mounted for, where the driver wants to know that.
+    /// The pod information for drivers that set `podInfoOnMount`.
     static func podInformation(_ pod: CoreV1.Pod, isEphemeral: Bool) -> [String: String] {
         [
             "csi.storage.k8s.io/pod.name": pod.metadata.name,

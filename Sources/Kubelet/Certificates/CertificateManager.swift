@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// State: `Mutex`.
 final class CertificateManager: Sendable {
-    /// What to ask for, and where to keep it.
+    /// The certificate to request, and the store to keep it in.
     struct Plan: Sendable {
         var profile: CertificateProfile
         var signer: CertificateRequester.Signer
@@ -25,7 +25,7 @@ final class CertificateManager: Sendable {
     private let didChange: @Sendable (KeyPair) throws -> Void
     private let pair: Mutex<KeyPair?>
 
-    /// How long it waits after a failure.
+    /// The backoff after a failure.
     private static let pause = (first: Duration.seconds(2), max: Duration.seconds(128))
     /// The clock may jump, and machines sleep.
     private static let lookInterval = Duration.seconds(60)
@@ -97,12 +97,12 @@ final class CertificateManager: Sendable {
         self.logger.info("got a certificate", metadata: ["signer": "\(self.plan.signer.rawValue)"])
     }
 
-    /// Whether the certificate, if there is one, is valid: not lapsed, nor issued by a clock that was ahead.
+    /// True if the certificate, if there is one, is valid: neither expired nor issued by a clock that was ahead.
     private func isKnown(at now: Instant) -> Bool {
         self.current.flatMap { try? PeerCertificate(pem: $0.certificatePEM) }?.isValid(at: now) ?? true
     }
 
-    /// When the next one is due; nil when it is now.
+    /// The rotation deadline; nil when rotation is due now.
     private func deadline() -> Instant? {
         guard let pair = self.current, let certificate = try? PeerCertificate(pem: pair.certificatePEM),
             CertificateRotation.matches(certificate, self.plan.profile)

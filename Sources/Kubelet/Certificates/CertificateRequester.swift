@@ -7,12 +7,12 @@ internal import Wire
 
 /// Asks the API server for a certificate and waits until somebody has approved and signed it.
 struct CertificateRequester: Sendable {
-    /// Who signs, and for what.
+    /// The CSR's `signerName`, which determines the certificate's purpose.
     enum Signer: String, Sendable {
         case client = "kubernetes.io/kube-apiserver-client-kubelet"
         case serving = "kubernetes.io/kubelet-serving"
 
-        /// What the certificate may be used for. (Keys of elliptic curves encipher no keys.)
+        /// The certificate's key usages. (Elliptic curve keys do no key encipherment.)
         var usages: [String] { ["digital signature", self == .client ? "client auth" : "server auth"] }
     }
 

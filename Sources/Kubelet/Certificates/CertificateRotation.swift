@@ -1,7 +1,7 @@
 internal import Core
 internal import Identity
 
-/// When a certificate is to be replaced. Pure.
+/// The rules for when to rotate a certificate. Pure.
 enum CertificateRotation {
     /// Seven to nine tenths into its life, where `random`, from 0 to 1, says, so that the nodes of a cluster that was
     /// made in one go do not all come at once.
@@ -10,7 +10,7 @@ enum CertificateRotation {
         return certificate.notBefore + life * (0.7 * (1 + 0.3 * random))
     }
 
-    /// Whether a certificate names its holder as it is to be named now.
+    /// True if a certificate's identity matches the current profile.
     static func matches(_ certificate: PeerCertificate, _ profile: CertificateProfile) -> Bool {
         certificate.commonName == profile.commonName
             && certificate.organizations.sorted() == profile.organizations.sorted()

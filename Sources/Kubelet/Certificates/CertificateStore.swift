@@ -3,7 +3,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Linux
 
-/// Where a kubelet keeps a certificate of its own: with its key in one file, of which there is a new one each time.
+/// The on-disk store of a kubelet certificate: certificate and key share one file, and each rotation writes a new one.
 ///
 ///     kubelet-client-current.pem -> /var/lib/kubelet/pki/kubelet-client-2026-11-27-16-40-58.pem
 struct CertificateStore: Sendable {

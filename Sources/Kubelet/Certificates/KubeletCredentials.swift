@@ -6,18 +6,18 @@ package import Logging
 internal import Transport
 internal import Wire
 
-/// Who the kubelet is to the API server: what its kubeconfig says, or, on a new node, what it gets for a bootstrap
-/// token; renewed before it lapses.
+/// The kubelet's credentials for the API server: from its kubeconfig or, on a new node, obtained with a bootstrap
+/// token; rotated before they expire.
 package struct KubeletCredentials: Sendable {
-    /// Where they lie.
+    /// The locations of the credentials.
     package struct Options: Sendable {
         /// The kubelet's own kubeconfig.
         package var kubeconfigPath: String
         /// By which it gets one when that does not exist, or has lapsed.
         package var bootstrapKubeconfigPath: String?
-        /// Where certificates are kept.
+        /// The certificate directory.
         package var certificateDirectory: String
-        /// Whether the client certificate is renewed.
+        /// True if the client certificate is rotated.
         package var rotates = false
 
         /// Places of files.
@@ -98,7 +98,7 @@ package struct KubeletCredentials: Sendable {
         try Kubeconfig(path: path).connection(directory: Files.parent(path))
     }
 
-    /// Whether a kubeconfig is there, and its certificate, if it has one, still holds.
+    /// True if the kubeconfig exists and its certificate, if it has one, is still valid.
     private static func isValid(kubeconfigPath: String, now: Instant) -> Bool {
         guard let connection = try? Self.connection(kubeconfigPath) else { return false }
         guard let pair = connection.clientKeyPair else { return true }

@@ -1,7 +1,7 @@
 internal import Linux
 
 extension CgroupDriver {
-    /// Who makes control groups on this machine. Blocking.
+    /// The cgroup writer for this driver on this machine. Blocking.
     func writer() throws -> any CgroupWriter {
         let system = LinuxSystemCalls()
         let layout = CgroupLayout(try system.mountTable())

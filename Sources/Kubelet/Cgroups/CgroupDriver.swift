@@ -1,4 +1,4 @@
-/// Who makes control groups: the kubelet and the runtime have to agree.
+/// The cgroup driver, on which the kubelet and the runtime must agree.
 package enum CgroupDriver: String, Sendable, CaseIterable {
     /// Whoever needs a group makes its directories.
     case cgroupfs

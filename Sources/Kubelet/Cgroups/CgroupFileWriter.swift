@@ -3,7 +3,7 @@ internal import Linux
 
 /// Writes control groups where they are mounted, in version 1, 2, or both.
 struct CgroupFileWriter: CgroupWriter {
-    /// How often a group is tried to be removed whose processes are still ending, and how long it waits in between.
+    /// The attempt limit and retry interval for removing a cgroup whose processes are still exiting.
     private static let removalsMax = 50
     private static let removalInterval = Duration.milliseconds(20)
 

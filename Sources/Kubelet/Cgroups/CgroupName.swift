@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Which control group: the words on the way to it from the top.
+/// A cgroup's name, as path components from the root.
 struct CgroupName: Hashable, Sendable, CustomStringConvertible {
     private static let podPrefix = "pod"
 

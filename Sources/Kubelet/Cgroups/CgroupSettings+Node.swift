@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What follows from what the machine has and what of it is kept from pods. Pure.
+/// Cgroup settings derived from the node's capacity and reserved resources. Pure.
 extension CgroupSettings {
     /// The settings of the group of all pods: what is reserved stays out of their reach, where that is enforced.
     static func pods(on machine: MachineFacts, _ configuration: Kubelet.Configuration) -> CgroupSettings {

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What follows from what pods ask for. Pure.
+/// Cgroup settings derived from pods' resource requirements. Pure.
 extension CgroupSettings {
     /// More than any machine has.
     private static let hugePagesUnlimited: Int64 = 1 << 62

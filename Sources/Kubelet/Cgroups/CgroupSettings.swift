@@ -1,8 +1,8 @@
-/// What the processes of a control group may use together. What is nil is left as it is.
+/// The resource limits of a cgroup. Nil values are left unchanged.
 struct CgroupSettings: Hashable, Sendable {
     /// The weight beside other groups when CPUs are short: 1024 for one CPU.
     var cpuShares: Int64?
-    /// How long the group may compute in each period.
+    /// The CFS quota: the cgroup's CPU time per period.
     var cpuQuotaMicroseconds: Int64?
     var cpuPeriodMicroseconds: Int64?
     var memoryBytes: Int64?

@@ -1,6 +1,6 @@
 /// Makes control groups and says what their processes may use.
 protocol CgroupWriter: Sendable {
-    /// Whether a group is there, in every hierarchy.
+    /// True if the cgroup exists in every hierarchy.
     func exists(_ group: CgroupName) async -> Bool
     /// Sets what the processes of a group may use; makes the group, and those above it, where they are missing.
     func set(_ settings: CgroupSettings, of group: CgroupName) async throws

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
-/// What the kubelet asks of the API server on behalf of a pod. Behind a protocol, so that a pod's runner can be tested
-/// without a server.
+/// The kubelet's API server calls on behalf of a pod. A protocol, so that a pod's runner can be tested without a
+/// server.
 protocol PodCluster: Sendable {
     /// Nil when there is none.
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap?
@@ -14,13 +14,13 @@ protocol PodCluster: Sendable {
     /// The persistent volume that a claim of a pod's namespace is bound to.
     /// - Throws: an error that says what is missing when there is none yet.
     func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume
-    /// Which of the runtime's handlers pods of a class have; nil when there is no such class.
+    /// The RuntimeClass, which names its pods' runtime handler; nil when there is no such class.
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass?
     /// This node as its object was last seen; nil when there is none yet.
     func node(_ name: String) async throws -> CoreV1.Node?
-    /// What the cluster says of a CSI driver; nil when it says nothing.
+    /// The CSIDriver object; nil when there is none.
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver?
-    /// Whether a volume is attached to a node; nil when nobody has asked for it.
+    /// The VolumeAttachment, which tells whether a volume is attached to a node; nil when none was requested.
     func volumeAttachment(_ name: String) async throws -> StorageV1.VolumeAttachment?
     /// The services of all namespaces as last seen.
     func services() -> [CoreV1.Service]

@@ -6,10 +6,10 @@ internal import Wire
 /// replaced go here, once no container is left in them. A pod that has ended keeps its containers and logs until it is
 /// deleted, unless it was evicted or the node is short of disk.
 struct ContainerCollection {
-    /// What is known of a pod.
+    /// The known state of a pod.
     enum PodState { case unknown, present, ended, evicted }
 
-    /// Whether the node is short of disk.
+    /// True if the node is under disk pressure.
     var isShort = false
 
     /// The pods, by uid, of which nothing has to stay.

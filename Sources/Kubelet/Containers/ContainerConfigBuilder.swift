@@ -12,7 +12,7 @@ struct ContainerConfigBuilder {
     let mounts: [CRI.Mount]
     /// The runtime's id of the container whose processes this one is to see.
     var target: String?
-    /// What it needs for its devices.
+    /// The settings the container needs to use its devices.
     var devices = DeviceAccess()
     /// Block volumes.
     var blockDevices: [CRI.Device] = []
@@ -22,9 +22,9 @@ struct ContainerConfigBuilder {
     var users: CRI.UserNamespace?
     /// Its own system call filter; nil for none.
     var seccompFile: String?
-    /// Whether the runtime's system call filter applies where the pod names none.
+    /// True if the runtime's default seccomp profile applies when the pod specifies none.
     var filtersAllCalls = false
-    /// Whether it is held to its limit of CPU time.
+    /// True if the container's CPU limit is enforced.
     var enforcesCPULimits = true
 
     func build() -> CRI.ContainerConfig {
@@ -83,7 +83,7 @@ struct ContainerConfigBuilder {
         return config
     }
 
-    /// Where a container logs to, below the pod's log directory.
+    /// A container's log path, relative to the pod's log directory.
     static func logPath(_ name: String, restartCount: Int32) -> String { "\(name)/\(restartCount).log" }
 
     private var annotations: [String: String] {

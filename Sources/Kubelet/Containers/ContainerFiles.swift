@@ -9,7 +9,7 @@ struct ContainerFiles {
     let pod: CoreV1.Pod
     let container: CoreV1.Container
     let paths: PodPaths
-    /// Where the pod's volumes are on the host, by name.
+    /// The host paths of the pod's volumes, by name.
     let volumes: [String: String]
     /// The references of the images that volumes show, by what stands for these among containers.
     let images: [String: String]
@@ -97,7 +97,7 @@ struct ContainerFiles {
         return mount
     }
 
-    /// Where on the host is what a container is to see.
+    /// The host path of a container's volume mount.
     private func hostPath(
         of volumeMount: CoreV1.VolumeMount,
         _ index: Int,
@@ -120,7 +120,7 @@ struct ContainerFiles {
         return subPath.isEmpty ? hostPath : try self.part(subPath, of: volumeMount.name, at: hostPath, index)
     }
 
-    /// Where the part of a volume is that the container is to see.
+    /// The host path of a volume mount's `subPath`.
     private func part(
         _ subPath: String,
         of volume: String,
@@ -145,7 +145,8 @@ struct ContainerFiles {
         }
     }
 
-    /// What is made of API objects is changed through them only, and a claim may be mounted for reading.
+    /// True if the volume is always read-only: volumes made from API objects change only through them, and a claim may
+    /// be mounted read-only.
     private func isAlwaysReadOnly(_ volume: String) -> Bool {
         guard let source = self.pod.spec.volumes.first(where: { $0.name == volume })?.volumeSource else { return false }
         if source.persistentVolumeClaim?.readOnly ?? false { return true }

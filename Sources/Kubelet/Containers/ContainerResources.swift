@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a container may use, as the runtime is told. Pure.
+/// A container's resource limits, as passed to the runtime. Pure.
 enum ContainerResources {
     private static let sharesMin: Int64 = 2
     private static let sharesMax: Int64 = 262_144
@@ -65,7 +65,7 @@ enum ContainerResources {
         min(max(Self.sharesMin, min(milliCPU, Self.milliCPUMax) * 1024 / 1000), Self.sharesMax)
     }
 
-    /// How long a CPU may be used in each period.
+    /// The CFS quota: CPU time per period.
     static func quota(milliCPU: Int64) -> Int64 {
         max(Self.quotaMin, min(milliCPU, Self.milliCPUMax) * Self.periodMicroseconds / 1000)
     }

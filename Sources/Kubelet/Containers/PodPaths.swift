@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Where the files of one pod are, laid out as a kubelet's are.
+/// The paths of one pod's files, in the kubelet's standard layout.
 struct PodPaths: Hashable, Sendable {
     let root: String
     let logs: String
@@ -16,7 +16,7 @@ struct PodPaths: Hashable, Sendable {
     /// The directory of one volume; `plugin` as in `empty-dir`.
     func volume(_ name: String, plugin: String) -> String { "\(self.volumes)/kubernetes.io~\(plugin)/\(name)" }
 
-    /// Where the parts of volumes are bound that containers see.
+    /// The directory of the containers' `subPath` bind mounts.
     var subPaths: String { self.root + "/volume-subpaths" }
 
     /// The part that one mount of a container shows.

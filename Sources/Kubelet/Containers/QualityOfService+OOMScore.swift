@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
 extension QualityOfService {
-    /// How readily the kernel's out-of-memory killer takes a container of such a pod: -1000 never, 1000 first.
+    /// The `oom_score_adj` of a container in this QoS class: -1000 is never killed, 1000 first.
     func oomScoreAdjust(memoryRequestBytes: Int64, memoryCapacityBytes: Int64) -> Int64 {
         switch self {
         case .guaranteed: return -997

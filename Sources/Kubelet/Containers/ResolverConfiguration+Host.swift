@@ -1,8 +1,8 @@
 internal import Linux
 
 extension ResolverConfiguration {
-    /// What the host resolves names with, as its pods can: where that is only a server on the host's own loopback
-    /// interface, which no pod reaches, the servers behind it.
+    /// Reads the host's resolver configuration for use by pods. If it lists only a loopback server, which no pod can
+    /// reach, that server's upstreams are used.
     /// - Parameter uplink: where systemd-resolved names the servers that it asks itself.
     init(ofHostAt path: String, uplink: String = "/run/systemd/resolve/resolv.conf") {
         self.init(parsing: Files.line(path) ?? "")

@@ -26,7 +26,8 @@ struct ResolverConfiguration: Hashable, Sendable {
 
     private static func withoutDot(_ name: String) -> String { name.hasSuffix(".") ? String(name.dropLast()) : name }
 
-    /// What a pod gets, from its policy, its own wishes, the cluster's servers and the host's configuration.
+    /// A pod's resolver configuration, from its `dnsPolicy`, its `dnsConfig`, the cluster DNS servers and the host's
+    /// configuration.
     static func make(
         for pod: CoreV1.Pod,
         clusterDNS: [String],

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a pod says about its privileges, as the runtime is told. Pure.
+/// A pod's security context, as passed to the runtime. Pure.
 enum SecurityProfiles {
     /// The namespaces of a pod's containers, or of its sandbox.
     static func namespaces(_ spec: CoreV1.PodSpec) -> CRI.NamespaceOption {
@@ -123,8 +123,8 @@ enum SecurityProfiles {
         }
     }
 
-    /// Why a container that must not run as root would; nil when it would not. `image` is what the runtime knows of its
-    /// user.
+    /// The reason a container violates `runAsNonRoot`; nil when it does not. `image` supplies the image's user, as
+    /// known to the runtime.
     static func rootObjection(
         _ container: CoreV1.Container,
         in pod: CoreV1.Pod,

@@ -4,7 +4,7 @@ internal import Linux
 /// A part of a volume that a container is to see. The pod may write into the volume at any time, so no name in it is
 /// trusted twice: what was found is held open, and bound as such to a place of the kubelet's own. Blocking.
 struct SubPath {
-    /// Where the volume is on the host.
+    /// The volume's host path.
     let volume: String
     /// Below it; without `..`.
     let path: String

@@ -1,6 +1,7 @@
 internal import Wire
 
-/// What a container needs to use its devices, by what their plugins said. Of one name or path the first counts.
+/// The settings a container needs to use its devices, from the device plugins' responses. For duplicate names or paths,
+/// the first wins.
 struct DeviceAccess: Equatable, Sendable {
     private(set) var variables: [(name: String, value: String)] = []
     private(set) var mounts: [CRI.Mount] = []

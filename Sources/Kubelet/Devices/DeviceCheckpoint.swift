@@ -10,7 +10,7 @@ struct DeviceCheckpoint: Equatable {
     /// The resources that had plugins.
     var resources: Set<String> = []
 
-    /// What devices that are near no NUMA node are filed under.
+    /// The checkpoint key for devices without NUMA affinity.
     private static let nowhere = "-1"
 
     init(_ ledger: DeviceLedger) {

@@ -5,7 +5,7 @@ internal import Wire
 struct DeviceLedger {
     /// One kind of device.
     struct Resource: Hashable {
-        /// What the plugin reported last, by id.
+        /// The devices that the plugin last reported, by ID.
         var devices: [String: Device] = [:]
         /// The plugin is there.
         var isConnected = false
@@ -19,10 +19,10 @@ struct DeviceLedger {
         var nodes: NUMAMask
     }
 
-    /// What a container has of one resource.
+    /// A container's allocation of one resource.
     struct Assignment: Hashable, Sendable {
         var devices: Set<String>
-        /// What the plugin said to do about it; nil while it is still being asked.
+        /// The plugin's `Allocate` response; nil while the call is pending.
         var response: DevicePluginAPI.ContainerAllocateResponse?
     }
 
@@ -62,14 +62,14 @@ struct DeviceLedger {
         self.resources[name] = resource
     }
 
-    /// How many there are, and how many of them can be given out.
+    /// The capacity and allocatable device count of each resource.
     var amounts: [String: (capacity: Int, allocatable: Int)] {
         self.resources.mapValues { ($0.devices.count, $0.devices.values.count { $0.isHealthy }) }
     }
 
     // MARK: Giving out
 
-    /// How many of each resource that plugins manage a container asks for.
+    /// A container's requested count of each device plugin resource.
     func requests(of container: CoreV1.Container) -> [(name: String, count: Int)] {
         container.resources.limits.sorted { $0.key < $1.key }.compactMap { name, quantity in
             let count = Int(clamping: quantity.amount.value)
@@ -77,8 +77,8 @@ struct DeviceLedger {
         }
     }
 
-    /// What nobody has, of what is healthy; and what init containers of the same pod, which end before the others
-    /// start, have.
+    /// The healthy unallocated devices, and those reusable from the same pod's init containers, which exit before the
+    /// others start.
     private func free(_ name: String, for pod: CoreV1.Pod) -> (free: Set<String>, reusable: Set<String>) {
         let healthy = Set(self.resources[name]?.devices.filter { $0.value.isHealthy }.keys.map(\.self) ?? [])
         let passing = Set(PodLifecycle.passing(pod.spec).map(\.name))
@@ -114,15 +114,15 @@ struct DeviceLedger {
         }
     }
 
-    /// What may be given to a container: the devices it must have, and the further ones to choose from, in groups of
-    /// which the first is to be used up before the second is touched.
+    /// The candidate devices for a container: the required ones, and further ones to choose from, in groups that are
+    /// used up in order.
     struct Offer: Equatable {
         var needed: Int
         var fixed: Set<String>
         var groups: [[String]]
     }
 
-    /// What a container may be given of a resource; nil when it has it already.
+    /// A container's candidate devices for a resource; nil when it already has its allocation.
     func offer(
         _ name: String,
         _ count: Int,

@@ -1,7 +1,7 @@
 internal import Wire
 
 extension DeviceManager {
-    /// What takes in device plugins that register as plugins of other kinds do.
+    /// The handler for device plugins that use the generic plugin registration.
     var handler: PluginRegistry.Handler {
         PluginRegistry.Handler(
             type: "DevicePlugin",

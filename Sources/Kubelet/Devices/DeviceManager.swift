@@ -101,7 +101,7 @@ final class DeviceManager: Sendable {
         self.door.yield(Plugin(resource: resource, options: options, client: client))
     }
 
-    /// Whether a resource is one that Kubernetes does not have itself.
+    /// True for an extended resource, one that is not native to Kubernetes.
     static func isExtended(_ name: String) -> Bool {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2, parts.allSatisfy({ !$0.isEmpty && $0.count <= 63 }) else { return false }
@@ -151,7 +151,7 @@ final class DeviceManager: Sendable {
         }
     }
 
-    /// Whether plugins manage something that a container asks for.
+    /// True if the container requests a device plugin resource.
     func concerns(_ container: CoreV1.Container) -> Bool {
         self.state.withLock { !$0.ledger.requests(of: container).isEmpty }
     }
@@ -203,7 +203,8 @@ final class DeviceManager: Sendable {
         await self.save()
     }
 
-    /// What a container that is about to be made needs for its devices. The plugins that want to are told.
+    /// The device settings for a container about to be created. Calls `PreStartContainer` on the plugins that ask for
+    /// it.
     func prepare(_ container: CoreV1.Container, of pod: CoreV1.Pod) async throws -> DeviceAccess {
         let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container.name)
         var access = DeviceAccess()

@@ -8,7 +8,7 @@ struct DevicePluginClient: Sendable {
     private let http: HTTPClient
     private let rpc: GRPCClient
 
-    /// How long a plugin may take to answer.
+    /// Timeout of a device plugin call.
     private static let timeout = Duration.seconds(30)
 
     init(socket: String, logger: Logger) throws {
@@ -16,7 +16,7 @@ struct DevicePluginClient: Sendable {
         self.rpc = GRPCClient(http: self.http)
     }
 
-    /// What the plugin wants to be asked.
+    /// The plugin's options, which name the optional calls it wants.
     func options() async throws -> DevicePluginAPI.DevicePluginOptions {
         let method = DevicePluginAPI.DevicePluginService.getDevicePluginOptions
         return try await self.rpc.call(method, DevicePluginAPI.Empty(), timeout: Self.timeout)
@@ -27,7 +27,7 @@ struct DevicePluginClient: Sendable {
         self.rpc.serverStream(DevicePluginAPI.DevicePluginService.listAndWatch, DevicePluginAPI.Empty())
     }
 
-    /// Which of the devices belong together best.
+    /// The plugin's preferred allocation among the available devices.
     func preferred(_ available: [String], including fixed: Set<String>, count: Int) async throws -> [String] {
         let request = DevicePluginAPI.PreferredAllocationRequest {
             $0.containerRequests = [

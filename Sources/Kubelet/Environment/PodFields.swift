@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What a pod can learn of itself: `fieldRef` and `resourceFieldRef`.
+/// The downward API: `fieldRef` and `resourceFieldRef`.
 struct PodFields: Sendable {
     let pod: CoreV1.Pod
     let node: NodeFacts
@@ -29,7 +29,7 @@ struct PodFields: Sendable {
         return nil
     }
 
-    /// What a file of a volume shows; nil for a reference to what is none.
+    /// The contents of a downward API volume file; nil for an invalid reference.
     func text(of item: CoreV1.DownwardAPIVolumeFile) -> String? {
         if let reference = item.fieldRef { return self.field(reference.fieldPath) }
         guard let reference = item.resourceFieldRef else { return nil }
@@ -37,7 +37,7 @@ struct PodFields: Sendable {
         return containers.first { $0.name == reference.containerName }.flatMap { self.resource(reference, in: $0) }
     }
 
-    /// What the pod's volumes show of it, in order.
+    /// The contents of the pod's downward API volume files, in order.
     var volumeTexts: [String?] {
         self.pod.spec.volumes.map(\.volumeSource).flatMap { source in
             let projections = (source.projected?.sources ?? []).compactMap(\.downwardAPI)
@@ -76,7 +76,7 @@ struct PodFields: Sendable {
         selector.amount(in: container, unlimited: self.capacity)
     }
 
-    /// Who has no limit is limited by the node.
+    /// The node's capacity, used for a container that has no limit.
     private func capacity(_ resource: String) -> Quantity {
         switch resource {
         case "cpu": Quantity(self.node.cpuCores)

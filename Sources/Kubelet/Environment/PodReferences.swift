@@ -15,7 +15,7 @@ struct PodReferences: Hashable, Sendable {
     /// Of all namespaces.
     var services: [CoreV1.Service] = []
 
-    /// What a container's environment needs.
+    /// The objects referenced by a container's environment.
     static func environment(of container: CoreV1.Container) -> Names {
         var names = Names()
         for source in container.envFrom {
@@ -29,7 +29,7 @@ struct PodReferences: Hashable, Sendable {
         return names
     }
 
-    /// What a pod's volumes need.
+    /// The objects referenced by a pod's volumes.
     static func volumes(of spec: CoreV1.PodSpec) -> Names {
         var names = Names()
         for source in spec.volumes.map(\.volumeSource) {

@@ -19,7 +19,7 @@ struct EvictionMachine: Sendable {
             return self.quantity(self.threshold.value.units(of: self.reading.capacity))
         }
 
-        /// What is left, as messages show it.
+        /// The available amount, as shown in messages.
         var availableQuantity: Quantity { self.quantity(self.reading.available) }
 
         private func quantity(_ units: Int64) -> Quantity {
@@ -38,7 +38,7 @@ struct EvictionMachine: Sendable {
         self.transitionPeriod = transitionPeriod
     }
 
-    /// What the node is short of, as its conditions are to say.
+    /// The pressure conditions that the node should report.
     private(set) var pressures: Set<NodePressure> = []
 
     /// Takes in what there is.

@@ -18,10 +18,10 @@ struct EvictionManager: Sendable {
     let recorder: EventRecorder?
 
     private static let interval = Duration.seconds(10)
-    /// How long an evicted pod may take before the next one goes.
+    /// Timeout for an evicted pod to terminate before the next eviction.
     private static let evictionTime = Duration.seconds(30)
 
-    /// What one look at the node leaves for the next.
+    /// The state carried from one eviction check to the next.
     struct State {
         var machine: EvictionMachine
         /// The pod that went last, and how long the next one waits for it.

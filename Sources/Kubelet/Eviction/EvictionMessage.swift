@@ -3,7 +3,7 @@ internal import Wire
 
 /// The words for a pod that the node had to give up. They end in a space, as Kubernetes' do.
 enum EvictionMessage {
-    /// Why a running pod was evicted.
+    /// The message for a running pod evicted under node pressure.
     static func shortage(_ shortage: EvictionMachine.Shortage, pod: CoreV1.Pod, usage: PodUsage) -> String {
         let resource = shortage.resource
         var text = "The node was low on resource: \(resource). "
@@ -25,23 +25,23 @@ enum EvictionMessage {
         return text
     }
 
-    /// Why a pod was not let in.
+    /// The message for a pod rejected at admission under node pressure.
     static func rejection(_ pressures: Set<NodePressure>) -> String {
         let names = pressures.sorted().map(\.rawValue).joined(separator: " ")
         return "The node had condition: [\(names)]. "
     }
 
-    /// Why a pod whose volume has grown too large was evicted.
+    /// The eviction message for an `emptyDir` volume over its size limit.
     static func emptyDir(_ name: String, limit: Quantity) -> String {
         "Usage of EmptyDir volume \"\(name)\" exceeds the limit \"\(limit)\". "
     }
 
-    /// Why a pod that fills the node's disk beyond its limits was evicted.
+    /// The eviction message for a pod over its total ephemeral storage limit.
     static func podStorage(limit: Quantity) -> String {
         "Pod ephemeral local storage usage exceeds the total limit of containers \(limit). "
     }
 
-    /// Why a pod one of whose containers fills the node's disk was evicted.
+    /// The eviction message for a container over its ephemeral storage limit.
     static func containerStorage(_ name: String, limit: Quantity) -> String {
         "Container \(name) exceeded its local ephemeral storage limit \"\(limit)\". "
     }

@@ -1,4 +1,4 @@
-/// What the node may run out of, as thresholds of eviction name it.
+/// An eviction signal: a node resource that may run out, as named in eviction thresholds.
 enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
     case memoryAvailable = "memory.available"
     case nodeFSAvailable = "nodefs.available"
@@ -26,7 +26,7 @@ enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether amounts of it are bytes, which are written as `100Mi`.
+    /// True if the signal is measured in bytes, written as `100Mi`.
     var isBytes: Bool {
         switch self {
         case .memoryAvailable, .nodeFSAvailable, .imageFSAvailable: true

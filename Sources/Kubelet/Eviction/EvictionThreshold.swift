@@ -20,21 +20,21 @@ package struct EvictionThreshold: Hashable, Sendable {
 
     let signal: EvictionSignal
     let value: Value
-    /// How long the shortage must last; zero for a hard threshold.
+    /// The grace period for which the threshold must stay met; zero for a hard threshold.
     let grace: Duration
-    /// How much beyond the threshold must be won back once it was met.
+    /// The minimum reclaim: the amount to free beyond the threshold once it is met.
     let minReclaim: Value?
 
     var isHard: Bool { self.grace == .zero }
 
-    /// Whether less than the threshold is left, or, where `withReclaim` says so, than is to be won back beyond it.
+    /// True if the available amount is below the threshold, plus the minimum reclaim if `withReclaim` is set.
     func isMet(by reading: NodeUsage.Reading, withReclaim: Bool = false) -> Bool {
         var limit = self.value.units(of: reading.capacity)
         if withReclaim { limit += self.minReclaim?.units(of: reading.capacity) ?? 0 }
         return reading.available < limit
     }
 
-    /// What a kubelet without settings of its own keeps to.
+    /// The kubelet's default eviction thresholds.
     package static let defaults: [EvictionThreshold] = [
         EvictionThreshold(signal: .imageFSAvailable, value: .share(0.15), grace: .zero, minReclaim: nil),
         EvictionThreshold(signal: .imageFSInodesFree, value: .share(0.05), grace: .zero, minReclaim: nil),

@@ -1,4 +1,4 @@
-/// What a node is short of, as its conditions say it.
+/// A node pressure condition.
 enum NodePressure: String, Hashable, Sendable, CaseIterable, Comparable {
     case memory = "MemoryPressure"
     case disk = "DiskPressure"

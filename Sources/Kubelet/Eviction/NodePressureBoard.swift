@@ -1,6 +1,7 @@
 internal import Synchronization
 
-/// What the node is short of now: set by the eviction manager, read by whoever admits pods or reports the node.
+/// The node's current pressure conditions: set by the eviction manager, read by pod admission and node status
+/// reporting.
 ///
 /// State: `Mutex`.
 final class NodePressureBoard: Sendable {

@@ -1,4 +1,4 @@
-/// How much there is of what the node may run out of, and how much of it is free.
+/// The capacity and available amount of each node resource that may run out.
 struct NodeUsage: Hashable, Sendable {
     struct Reading: Hashable, Sendable {
         /// Free units: bytes, inodes or processes.

@@ -5,7 +5,7 @@ struct PodEnd: Hashable, Sendable {
 
     let reason: String
     let message: String
-    /// How long its containers may take at most.
+    /// The maximum termination grace period of its containers.
     let grace: Duration
     /// A pod that ran and was disrupted says so in a condition, for the controllers that replace it.
     let isDisruption: Bool

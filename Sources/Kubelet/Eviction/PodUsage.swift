@@ -1,6 +1,6 @@
-/// What one pod uses of what the node may run out of.
+/// One pod's usage of the node resources that may run out.
 struct PodUsage: Hashable, Sendable {
-    /// What one container uses.
+    /// One container's usage.
     struct Container: Hashable, Sendable {
         var name: String
         var memoryBytes: Int64

@@ -6,8 +6,8 @@ internal import Wire
 struct PodUsageReader: Sendable {
     let context: KubeletContext
 
-    /// What the runtime knows of all pods, by their uids; with the files they hold on the node's disk where
-    /// `withFiles` asks for it, which takes a walk through them.
+    /// The runtime's usage stats for all pods, by UID. `withFiles` adds their files on the node's disk, which requires
+    /// a directory walk.
     func read(_ pods: [CoreV1.Pod], withFiles: Bool) async -> [String: PodUsage] {
         var result: [String: PodUsage] = [:]
         for stats in (try? await self.context.cri.listContainerStats()) ?? [] {

@@ -5,7 +5,7 @@ internal import Wire
 enum StorageLimits {
     private static let resource = "ephemeral-storage"
 
-    /// Whether anything of a pod must be measured.
+    /// True if the pod has storage limits, so its usage must be measured.
     static func areSet(in spec: CoreV1.PodSpec) -> Bool {
         spec.volumes.contains { self.limitedEmptyDir($0) != nil }
             || spec.containers.contains { $0.resources.limits[Self.resource] != nil }
@@ -18,7 +18,7 @@ enum StorageLimits {
         return limit
     }
 
-    /// Why a pod has gone too far; nil while it has not.
+    /// The eviction message if a pod exceeds a storage limit; nil while it does not.
     static func excess(of pod: CoreV1.Pod, _ usage: PodUsage) -> String? {
         for volume in pod.spec.volumes {
             guard let limit = Self.limitedEmptyDir(volume), let used = usage.emptyDirBytes[volume.name] else {

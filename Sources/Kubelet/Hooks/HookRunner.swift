@@ -7,7 +7,7 @@ struct HookRunner {
     let context: KubeletContext
     let podIPs: [String]
 
-    /// How long a hook may take that has no other limit.
+    /// The default timeout of a lifecycle hook.
     private static let timeoutDefault = Duration.seconds(30)
 
     func run(

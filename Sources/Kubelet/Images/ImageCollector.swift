@@ -26,7 +26,7 @@ final class ImageCollector: Sendable {
         }
     }
 
-    /// Where the runtime keeps images; nil when it does not tell.
+    /// The mount point of the runtime's image file system; nil when it does not report one.
     func mountPoint() async -> String? {
         let path = try? await self.context.cri.imageFileSystem()?.fsId.mountpoint
         return path.flatMap { $0.isEmpty ? nil : $0 }

@@ -51,7 +51,7 @@ final class LogFile: Sendable {
         return bytes
     }
 
-    /// Whether another file has taken its place: the log was rotated.
+    /// True if the log was rotated: its path now names another file.
     var isReplaced: Bool {
         guard let own = Files.identity(of: self.file), let current = Files.identity(of: self.path) else { return false }
         return own != current

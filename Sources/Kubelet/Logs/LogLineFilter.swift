@@ -9,7 +9,7 @@ struct LogLineFilter {
     private let options: LogOptions
     private var rest: [UInt8] = []
     private var isAtLineStart = true
-    /// How many bytes may still be given out.
+    /// The bytes that remain of `limitBytes`.
     private var bytesLeft: Int
 
     init(_ options: LogOptions) {
@@ -17,7 +17,7 @@ struct LogLineFilter {
         self.bytesLeft = options.limitBytes ?? .max
     }
 
-    /// Whether the reader has all the bytes it asked for.
+    /// True if `limitBytes` has been reached.
     var isFull: Bool { self.bytesLeft == 0 }
 
     /// Takes bytes of the file; returns what the reader gets.

@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What a reader wants to see of a container's log.
+/// The options of a container log request.
 struct LogOptions: Hashable, Sendable {
     var follow = false
     var previous = false

@@ -4,10 +4,10 @@ internal import Linux
 /// Reads a container's log and, if asked to, goes on as it grows, across rotations, until the container has ended.
 struct LogReader {
     let options: LogOptions
-    /// Whether the container may still write.
+    /// True while the container is running and may still write.
     let isRunning: @Sendable () -> Bool
 
-    /// How often a log that is followed is looked at.
+    /// The poll interval for a followed log.
     private static let followInterval = Duration.milliseconds(100)
 
     func read(_ path: String, _ write: ([UInt8]) async throws -> Void) async throws {

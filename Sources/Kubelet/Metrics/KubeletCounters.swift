@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// What happened since the kubelet began, counted. State: `Mutex`.
+/// The kubelet's metric counters since it started. State: `Mutex`.
 final class KubeletCounters: Sendable {
     /// Runs of one probe of one container that ended in one way.
     struct Probe: Hashable, Sendable {

@@ -19,7 +19,7 @@ struct KubeletMetrics {
         }
     }
 
-    /// What the kubelet says of itself.
+    /// The kubelet's own metrics.
     private func own() async -> String {
         var writer = MetricsWriter()
         writer.add(

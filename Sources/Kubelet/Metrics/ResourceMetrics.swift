@@ -56,7 +56,7 @@ struct ResourceMetrics {
         return writer.text
     }
 
-    /// When containers were made, in nanoseconds since 1970, by their ids.
+    /// Container creation times in nanoseconds since 1970, by container ID.
     private func startTimes() async -> [String: Int64] {
         let containers = (try? await self.context.cri.listContainers()) ?? []
         return Dictionary(containers.map { ($0.id, $0.createdAt) }) { first, _ in first }

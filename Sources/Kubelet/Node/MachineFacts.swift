@@ -2,7 +2,7 @@ internal import Glibc
 internal import KubernetesAPI
 internal import Linux
 
-/// What the kernel and the distribution say of this machine.
+/// Machine info, as reported by the kernel and the distribution.
 struct MachineFacts: Hashable, Sendable {
     var cpuCores: Int64 = 1
     var memoryBytes: Int64 = 0
@@ -39,7 +39,7 @@ struct MachineFacts: Hashable, Sendable {
         return facts
     }
 
-    /// What a directory like /sys/kernel/mm/hugepages says. Blocking.
+    /// Reads the huge pages from a directory like /sys/kernel/mm/hugepages. Blocking.
     static func hugePages(below directory: String) -> [String: Int64] {
         var result: [String: Int64] = [:]
         for name in (try? Files.names(in: directory)) ?? [] {

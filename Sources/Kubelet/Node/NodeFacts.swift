@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What pods are told about the node they run on.
+/// The node information that is exposed to its pods.
 struct NodeFacts: Hashable, Sendable {
     var name: String
     /// The node's addresses, the primary one first.
@@ -10,7 +10,7 @@ struct NodeFacts: Hashable, Sendable {
     var memoryBytes: Int64
     /// The runtime's name, which container ids in statuses begin with.
     var runtimeName: String
-    /// What is switched on for them.
+    /// The feature gates that apply to the pods.
     var features = FeatureGates()
 
     init(

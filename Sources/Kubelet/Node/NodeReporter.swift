@@ -97,7 +97,7 @@ struct NodeReporter: Sendable {
         self.recorder.record(self.context.node.reference, .normal, reason: state, message: message)
     }
 
-    /// Whether there is more to tell than that time has passed.
+    /// True if the statuses differ in more than their timestamps.
     private static func differs(_ status: CoreV1.NodeStatus, from old: CoreV1.NodeStatus) -> Bool {
         func timeless(_ status: CoreV1.NodeStatus) -> CoreV1.NodeStatus {
             var status = status
@@ -139,7 +139,7 @@ struct NodeReporter: Sendable {
         )
     }
 
-    /// What keeps the runtime from running pods.
+    /// The reason why the runtime is not ready to run pods.
     private static func problem(_ runtime: Result<CRI.StatusResponse, CRIError>) -> String? {
         switch runtime {
         case .success(let response):

@@ -11,9 +11,9 @@ struct NodeStatusBuilder {
     let configuration: Kubelet.Configuration
     let machine: MachineFacts
     let diskBytes: UInt64
-    /// What the node is short of.
+    /// The node's pressure conditions.
     let pressures: Set<NodePressure>
-    /// What keeps the runtime from running pods; nil when nothing does.
+    /// The reason why the runtime is not ready to run pods; nil if it is.
     let runtimeProblem: String?
     var isShuttingDown = false
     let runtimeVersion: String
@@ -23,7 +23,7 @@ struct NodeStatusBuilder {
     let port: Int
     /// The attached volumes that pods have, by their unique names.
     var volumesInUse: [String] = []
-    /// What device plugins have, by resource.
+    /// Capacity and allocatable of device plugins, by resource name.
     var devices: [String: (capacity: Int, allocatable: Int)] = [:]
 
     /// The node to register.
@@ -45,7 +45,7 @@ struct NodeStatusBuilder {
         self.machineLabels.merging(self.configuration.nodeLabels) { _, given in given }
     }
 
-    /// What no configuration can make different.
+    /// The node labels that no configuration can override.
     private var machineLabels: [String: String] {
         [
             "kubernetes.io/hostname": self.configuration.nodeName,

@@ -8,7 +8,7 @@ internal import Wire
 /// Finds plugins by the sockets that they put into a directory, `plugins_registry`, and hands them on to whom they are
 /// for.
 struct PluginRegistry: Sendable {
-    /// What takes plugins of a kind in.
+    /// The registration handler for one plugin type.
     struct Handler: Sendable {
         /// `CSIPlugin` or `DevicePlugin`.
         var type: String
@@ -21,10 +21,10 @@ struct PluginRegistry: Sendable {
     let handlers: [Handler]
     let logger: Logger
 
-    /// How often it looks: as often as Kubernetes does.
+    /// The poll interval, the same as in Kubernetes.
     private static let interval = Duration.seconds(1)
     private static let timeout = Duration.seconds(30)
-    /// How soon a plugin is taken up again that could not be used.
+    /// The retry interval for a plugin that failed to register.
     private static let retryInterval = Duration.seconds(10)
 
     /// A socket that was asked who is behind it.
@@ -37,7 +37,7 @@ struct PluginRegistry: Sendable {
         case taken(type: String, name: String)
         /// Nobody wants plugins of its kind.
         case unwanted
-        /// What it needed, the API server perhaps, was not there.
+        /// Registration failed: a dependency, perhaps the API server, was unavailable.
         case failed(retryAt: ContinuousClock.Instant)
     }
 

@@ -17,7 +17,7 @@ struct BackOff: Hashable, Sendable {
     /// Ten seconds to five minutes: what restarts and image pulls are held back by.
     static var kubernetes: BackOff { BackOff(initial: .seconds(10), max: .seconds(300)) }
 
-    /// When the next attempt is due after a failure at `failure`; nil when it is due at once.
+    /// The end of the backoff after a failure at `failure`; nil if the retry is due at once.
     func retry(after failure: Instant) -> Instant? {
         guard self.current > .zero, !self.isForgotten(at: failure) else { return nil }
         return failure + self.current
@@ -30,7 +30,7 @@ struct BackOff: Hashable, Sendable {
         self.updatedAt = now
     }
 
-    /// What ran for twice the longest delay without failing has recovered.
+    /// True if the backoff has reset: there was no failure for twice the maximum delay.
     private func isForgotten(at failure: Instant) -> Bool {
         guard let updatedAt = self.updatedAt else { return false }
         return failure - updatedAt > self.max * 2

@@ -1,9 +1,9 @@
 internal import Core
 internal import KubernetesAPI
 
-/// What a pod's machine keeps in mind about one container of the specification.
+/// The state that `PodMachine` keeps for one container of the pod spec.
 struct ContainerTrack: Hashable, Sendable {
-    /// Which list of the specification it stands in and how it is treated.
+    /// The container's type: its list in the pod spec, and how it is treated.
     enum Role: Hashable, Sendable {
         /// Runs to its end before the next one starts.
         case initial
@@ -25,11 +25,11 @@ struct ContainerTrack: Hashable, Sendable {
     var announcedCrash: String?
     /// Being created and started.
     var isStarting = false
-    /// Why it could not be started, until the next attempt.
+    /// The waiting reason of a failed start, until the next attempt.
     var problem: WaitingReason?
     var retryAt: Instant?
     var probes: ContainerProbes?
-    /// What the container that runs was given.
+    /// The resources applied to the running container.
     var resources: CoreV1.ResourceRequirements?
 
     init(name: String, role: Role) {

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 /// A container as the runtime reports it, with what an earlier kubelet noted on it in labels and annotations.
 struct ObservedContainer: Hashable, Sendable {
-    /// Where a container is in its life.
+    /// A container's lifecycle state.
     enum State: Hashable, Sendable, CaseIterable { case created, running, exited, unknown }
 
     var id: String
@@ -25,7 +25,7 @@ struct ObservedContainer: Hashable, Sendable {
     var hash = ""
     var restartCount: Int32 = 0
     var logPath = ""
-    /// Whom its first process runs as; nil when the runtime does not say.
+    /// The user of its first process; nil if the runtime does not report it.
     var user: CoreV1.ContainerUser?
 
     init(

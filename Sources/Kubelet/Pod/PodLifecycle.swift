@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What a pod's containers add up to: which to start, and whether the pod is over.
+/// A pod's lifecycle, derived from its containers: which to start, and whether the pod has finished.
 struct PodLifecycle {
     let initContainers: [CoreV1.Container]
     let containers: [CoreV1.Container]
@@ -51,7 +51,7 @@ struct PodLifecycle {
         return wanted + self.containers.filter { self.mustStart($0, in: sandboxID) }
     }
 
-    /// Whether all init containers are through. Once a main container was started they are, even if the runtime no
+    /// True if all init containers have completed. Once a main container was started they have, even if the runtime no
     /// longer knows them.
     func isInitialized(in sandboxID: String?) -> Bool {
         if self.containers.contains(where: { self.observation.latest($0.name, in: sandboxID) != nil }) { return true }
@@ -73,7 +73,7 @@ struct PodLifecycle {
         }
     }
 
-    /// Whether a container that has ended is started again in a pod of that restart policy.
+    /// True if the restart policy restarts a container that has exited.
     static func restarts(_ container: CoreV1.Container, after exitCode: Int32, policy: String) -> Bool {
         if Self.isSidecar(container) { return true }
         switch policy {

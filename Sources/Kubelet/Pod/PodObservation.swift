@@ -1,4 +1,4 @@
-/// What the runtime holds of one pod at one moment.
+/// A snapshot of one pod's state in the container runtime.
 struct PodObservation: Hashable, Sendable {
     /// Newest first.
     private(set) var sandboxes: [ObservedSandbox]

@@ -1,4 +1,4 @@
-/// What a runtime tells of one container or sandbox the moment it happens.
+/// A runtime event for one container or sandbox, sent as it happens.
 struct RuntimeNews: Hashable, Sendable {
     /// The steps of its life.
     enum Step: Hashable, Sendable { case created, started, stopped, deleted }

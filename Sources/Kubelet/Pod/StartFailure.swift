@@ -1,4 +1,4 @@
-/// Why a container could not be started.
+/// An error from starting a container.
 struct StartFailure: Error, Hashable, Sendable {
     /// The step that failed, named as the container's waiting reason.
     enum Stage: String, Hashable, Sendable, CaseIterable {

@@ -9,7 +9,7 @@ struct StartRequest: Hashable, Sendable {
     /// Containers of the same name that were created and never started, in the way of this one.
     var replacing: [String]
 
-    /// What to create it from.
+    /// The image reference to create the container from.
     var imageReference: String { self.images[self.name] ?? "" }
 
     init(

@@ -1,4 +1,4 @@
-/// Why a container waits: the reason and message of its status.
+/// The `reason` and `message` of a container's waiting state.
 struct WaitingReason: Hashable, Sendable {
     var reason: String
     var message: String

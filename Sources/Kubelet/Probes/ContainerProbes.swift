@@ -31,10 +31,10 @@ struct ContainerProbes: Hashable, Sendable {
         }
     }
 
-    /// Whether the container has come up.
+    /// True if the container has passed its startup probe, or has none.
     var isStarted: Bool { self.verdict(of: .startup) != .unknown && self.verdict(of: .startup) != .failure }
 
-    /// Whether it may be sent traffic.
+    /// True if the container is ready for traffic.
     var isReady: Bool { self.isStarted && self.verdict(of: .readiness) == .success }
 
     /// The probe that says the container must be restarted, if one does.
@@ -42,7 +42,7 @@ struct ContainerProbes: Hashable, Sendable {
         [.startup, .liveness].first { self.verdict(of: $0) == .failure }
     }
 
-    /// When the next run is due.
+    /// The time at which the next probe is due.
     var nextRun: Instant? { self.active.compactMap(\.nextRun).min() }
 
     /// The probes whose runs are due now; they count as begun.

@@ -3,7 +3,7 @@ internal import Transport
 
 /// Asks a container something over HTTP.
 struct HTTPProber: Sendable {
-    /// What came of a request.
+    /// The result of an HTTP request.
     enum Answer: Hashable, Sendable {
         case status(Int)
         /// Nobody answered; why, in the words a kubelet uses.
@@ -17,7 +17,7 @@ struct HTTPProber: Sendable {
     private static let bodyBytesMax = 10 * 1024
     private static let redirectionsMax = 10
 
-    /// Whether it is well: any status from 200 to 399 says so.
+    /// Runs an HTTP probe: any status from 200 to 399 is a success.
     func run(_ request: HTTPProbeRequest, timeout: Duration) async -> ProbeOutcome {
         switch await self.ask(request, timeout: timeout) {
         case .status(let status) where (200..<400).contains(status): .success

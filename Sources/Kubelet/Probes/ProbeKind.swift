@@ -1,4 +1,4 @@
-/// What a probe decides.
+/// The probe type: startup, liveness or readiness.
 enum ProbeKind: String, Hashable, Sendable, CaseIterable {
     case startup = "Startup"
     case liveness = "Liveness"

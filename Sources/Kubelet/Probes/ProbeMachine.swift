@@ -5,12 +5,12 @@ internal import KubernetesAPI
 ///
 /// Transitions: unknown → success ⇄ failure, each after as many outcomes in a row as its threshold says.
 struct ProbeMachine: Hashable, Sendable {
-    /// What the outcomes so far amount to.
+    /// The probe's overall result from its runs so far.
     enum Verdict: Hashable, Sendable, CaseIterable { case unknown, success, failure }
 
     let kind: ProbeKind
     private(set) var verdict: Verdict
-    /// When the next run is due; nil while one is running.
+    /// The time of the next run; nil while one is in flight.
     private(set) var nextRun: Instant?
     private let period: Duration
     private let successThreshold: Int32
@@ -30,7 +30,7 @@ struct ProbeMachine: Hashable, Sendable {
         self.nextRun = startedAt + .seconds(Int64(max(0, probe.initialDelaySeconds)))
     }
 
-    /// Whether a run is due; if so it counts as begun.
+    /// Returns true if a run is due, and then marks it as started.
     mutating func begin(now: Instant) -> Bool {
         guard let nextRun = self.nextRun, nextRun <= now else { return false }
         self.nextRun = nil

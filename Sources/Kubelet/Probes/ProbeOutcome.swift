@@ -1,4 +1,4 @@
-/// How one run of a probe ended.
+/// The result of one probe run.
 enum ProbeOutcome: Hashable, Sendable {
     case success
     /// The container answered badly or not at all.

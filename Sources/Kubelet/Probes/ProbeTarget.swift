@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Where the network probes of a container go.
+/// The target of a container's network probes.
 struct ProbeTarget: Sendable {
     let container: CoreV1.Container
     let podIPs: [String]

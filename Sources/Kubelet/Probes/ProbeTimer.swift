@@ -10,7 +10,7 @@ struct ProbeTimer: Sendable {
         self.deadline = start + timeout + slack
     }
 
-    /// What a run that ended so, at `now`, says about the container.
+    /// The effective result for the container of a run that ended with `outcome` at `now`.
     func judge(_ outcome: ProbeOutcome, now: ContinuousClock.Instant = .now) -> ProbeOutcome {
         guard case .failure(let text) = outcome, now > self.deadline else { return outcome }
         return .error("the kubelet itself was held up: \(text)")

@@ -11,7 +11,7 @@ internal import Wire
 /// State: `Mutex`.
 final class CPUManager: Sendable {
     private struct State {
-        /// What those share who have none of their own; the reserved CPUs are among them.
+        /// The shared pool for containers without exclusive CPUs; it includes the reserved CPUs.
         var shared: CPUSet
         /// By pod and container.
         var exclusive: [String: [String: CPUSet]] = [:]
@@ -45,8 +45,7 @@ final class CPUManager: Sendable {
 
     // MARK: Giving out
 
-    /// How many CPUs of its own a container is to have: in a pod of the class Guaranteed, as many as it asks for, if
-    /// that is a whole number.
+    /// The number of exclusive CPUs for a container: in a Guaranteed pod its CPU request, if that is an integer.
     static func request(of container: CoreV1.Container, in pod: CoreV1.Pod) -> Int {
         guard QualityOfService.of(pod.spec) == .guaranteed else { return 0 }
         let resources = container.resources
@@ -54,7 +53,7 @@ final class CPUManager: Sendable {
         return milli % 1000 == 0 ? Int(milli / 1000) : 0
     }
 
-    /// Where so many CPUs can be had; nil when none are wanted.
+    /// The topology hints for `count` CPUs; nil if none are requested.
     func hints(for count: Int, pod: CoreV1.Pod, container: String?) -> [TopologyHint]? {
         guard count > 0 else { return nil }
         let (free, own) = self.state.withLock { state in
@@ -94,8 +93,8 @@ final class CPUManager: Sendable {
         self.changed.ring()
     }
 
-    /// What a container of the pod may be given: what nobody has, and what the pod's init containers, which end before
-    /// the others start, had.
+    /// The CPUs available to a container of the pod: unassigned ones, and those of the pod's init containers, which
+    /// exit before the others start.
     private static func free(_ state: State, _ pod: CoreV1.Pod, _ reserved: CPUSet) -> CPUSet {
         let own = state.exclusive[pod.metadata.uid] ?? [:]
         let passing = Set(PodLifecycle.passing(pod.spec).map(\.name))

@@ -1,8 +1,8 @@
 internal import Linux
 
-/// Where each logical CPU is: its core, its socket, its NUMA node.
+/// The CPU topology: the core, socket and NUMA node of each logical CPU.
 struct CPUTopology: Hashable, Sendable {
-    /// What CPUs are grouped by.
+    /// A topology level by which CPUs are grouped.
     enum Level: Hashable, Sendable { case core, socket, node }
 
     /// The place of one CPU.

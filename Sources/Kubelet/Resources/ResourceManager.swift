@@ -62,8 +62,7 @@ struct ResourceManager: Sendable {
         return [ofCPUs].compactMap(\.self) + self.devices.hints(for: pod, container, nodes: self.nodes)
     }
 
-    /// Where the pod as a whole can have what it asks for: as if one container asked for the most that it needs at a
-    /// time.
+    /// The topology hints for pod scope: as if one container requested the most that the pod needs at a time.
     private func hints(for pod: CoreV1.Pod) -> [[TopologyHint]] {
         func most(_ amount: (CoreV1.Container) -> Int64) -> Int64 {
             let passing = PodLifecycle.passing(pod.spec).map(amount).max() ?? 0

@@ -1,16 +1,17 @@
-/// How far what a container gets has to come from the same NUMA nodes: `--topology-manager-policy`. Pure.
+/// The NUMA alignment required of a container's resources: `--topology-manager-policy`. Pure.
 package enum TopologyPolicy: String, Hashable, Sendable, CaseIterable {
     case none
     case bestEffort = "best-effort"
     case restricted
     case singleNode = "single-numa-node"
 
-    /// Whose resources are looked at together: `--topology-manager-scope`.
+    /// The unit of NUMA alignment, container or pod: `--topology-manager-scope`.
     package enum Scope: String, Hashable, Sendable, CaseIterable {
         case container, pod
     }
 
-    /// What comes of the hints of all resources: where to take them from, and whether the container is let in.
+    /// Merges the topology hints of all resources into the one to allocate by, and decides whether the container is
+    /// admitted.
     /// - Parameter resources: for each resource that cares, where it can be had; none when it cannot be had at all.
     func decide(_ resources: [[TopologyHint]], nodes: [Int]) -> (hint: TopologyHint, isAdmitted: Bool) {
         let all = NUMAMask(nodes)

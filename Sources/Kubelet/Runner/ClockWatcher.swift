@@ -10,10 +10,10 @@ struct ClockWatcher: Sendable {
     let clock: any WallClock
     let steady: SteadyClock
 
-    /// How far the clock is ahead of time that only goes forward.
+    /// The wall clock's lead over the monotonic clock.
     var lead: Duration { self.clock.now() - self.steady.now() }
 
-    /// Whether the clock was set since it had a lead.
+    /// True if the wall clock was stepped since `lead` was measured.
     func wasSet(since lead: Duration) -> Bool {
         let change = self.lead - lead
         return max(change, .zero - change) > Self.toleration

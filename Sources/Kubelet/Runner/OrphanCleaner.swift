@@ -19,7 +19,7 @@ struct OrphanCleaner: Sendable {
         }
     }
 
-    /// How long pods' processes have after they are asked to end, in seconds, by the pods' uids: their containers tell.
+    /// Termination grace periods in seconds, by pod UID, read from the pods' containers.
     private static func gracePeriods(of containers: [CRI.Container]) -> [String: Int64] {
         var periods: [String: Int64] = [:]
         for container in containers {

@@ -118,7 +118,7 @@ final class PodManager: Sendable {
     /// Finds a pod by its uid.
     func pod(uid: String) -> CoreV1.Pod? { self.runners.withLock { $0[uid] }?.pod }
 
-    /// Where a pod's volumes are on the host, by name.
+    /// The host paths of a pod's volumes, by name.
     func volumePlaces(uid: String) -> [String: String] {
         self.runners.withLock { $0[uid] }?.shared.volumePlaces.withLock { $0 } ?? [:]
     }

@@ -45,7 +45,7 @@ extension PodOperation {
         return .failure(failure)
     }
 
-    /// What the pod's pull secrets hold for the image's registry.
+    /// The credentials for the image's registry from the pod's `imagePullSecrets`.
     private func credentials(for image: String) async -> [CRI.AuthConfig] {
         var found: [CRI.AuthConfig] = []
         for reference in self.pod.spec.imagePullSecrets {

@@ -38,7 +38,7 @@ extension PodOperation {
         }
     }
 
-    /// What the pod's claims are bound to, by the names of its volumes.
+    /// The PersistentVolumes bound to the pod's claims, by the pod's volume names.
     private func persistentVolumes() async throws -> [String: CoreV1.PersistentVolume] {
         var result: [String: CoreV1.PersistentVolume] = [:]
         for volume in self.pod.spec.volumes {
@@ -52,7 +52,7 @@ extension PodOperation {
         return result
     }
 
-    /// How often drivers that want it bring their volumes up to date.
+    /// The republish interval for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
 
     /// Has CSI drivers mount what is theirs.

@@ -22,7 +22,7 @@ final class PodRunner: Sendable {
     private let isGone = Mutex(false)
     /// Requests resize admission; the outcome comes as an input.
     private let admitResize: @Sendable (PodRunner, CoreV1.Pod) -> Void
-    /// When the machine wants to be woken next.
+    /// The state machine's next wake-up time.
     private let wakeAt = Mutex<Instant?>(nil)
 
     init(
@@ -55,8 +55,8 @@ final class PodRunner: Sendable {
     /// The pod as it is now.
     var pod: CoreV1.Pod { self.shown.withLock { $0 } }
 
-    /// Whether the node has less room for other pods. One that was deleted by force takes none, though it may still be
-    /// ending: the scheduler has sent others in its place.
+    /// True if the pod counts against the node's resources. A force-deleted pod does not, though it may still be
+    /// terminating: the scheduler has sent others in its place.
     var takesRoom: Bool { !self.isGone.withLock { $0 } && !self.pod.status.isOver }
 
     /// Runs until the pod is gone for good, or the task is cancelled; what runs then goes on running. A pod that is

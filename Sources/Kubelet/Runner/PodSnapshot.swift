@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What a pod's machine knew when it asked for an action.
+/// A snapshot of a `PodMachine`'s state at the time it requested an action.
 struct PodSnapshot: Sendable {
     let pod: CoreV1.Pod
     let observation: PodObservation

@@ -28,7 +28,7 @@ enum ContainerLogChoice {
         }
     }
 
-    /// Whether that run may still write.
+    /// True if that instance of the container is running and may still write.
     static func isRunning(_ name: String, restart: Int32, in pod: CoreV1.Pod) -> Bool {
         guard let status = Self.status(of: name, in: pod), status.restartCount == restart else { return false }
         return status.state.running != nil

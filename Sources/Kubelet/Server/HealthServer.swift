@@ -15,7 +15,7 @@ struct HealthServer: Sendable {
         )
     }
 
-    /// Where it listens, from here on.
+    /// Starts listening and returns the bound addresses.
     func bind() async throws -> [HTTPEndpoint] { try await self.server.bind() }
 
     func run() async throws { try await self.server.run() }

@@ -7,8 +7,8 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Who asks the kubelet's server, and whether they may. The API server is asked about tokens (TokenReview) and about
-/// what users may do (SubjectAccessReview); its answers are kept for a while. State: `Mutex`.
+/// Authentication and authorization for the kubelet's server. Both are delegated to the API server (TokenReview,
+/// SubjectAccessReview), whose answers are cached for a while. State: `Mutex`.
 final class KubeletAccess: Sendable {
     /// The decision on a request.
     enum Decision: Equatable, Sendable {
@@ -16,7 +16,7 @@ final class KubeletAccess: Sendable {
         /// Nobody whom this kubelet knows.
         case unauthorized
         case forbidden(String)
-        /// Who may what cannot be found out.
+        /// The access check itself failed.
         case failed(String)
     }
 

@@ -1,4 +1,4 @@
-/// Which streams a request for exec or attach wants, read from its query.
+/// The stream options of an exec or attach request, parsed from its query.
 struct RemoteCommandOptions: Hashable, Sendable {
     var command: [String]
     var input: Bool

@@ -1,4 +1,4 @@
-/// What a request to the kubelet's server is, in the words of authorization: a verb on a part of the node.
+/// The authorization attributes of a request to the kubelet: a verb on a subresource of the node.
 struct RequestAttributes: Hashable, Sendable {
     var verb: String
     /// The node's subresource.

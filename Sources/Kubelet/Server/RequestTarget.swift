@@ -30,7 +30,7 @@ struct RequestTarget: Hashable, Sendable {
         self.items.filter { $0.name == name }.map(\.value)
     }
 
-    /// What is no escape stays as it is.
+    /// Percent-decodes the text; anything that is not a valid escape stays as it is.
     private static func unescaped(_ text: Substring, plusIsSpace: Bool) -> String {
         var bytes: [UInt8] = []
         var rest = text.utf8[...]

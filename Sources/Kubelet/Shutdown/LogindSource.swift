@@ -10,15 +10,15 @@ internal import Subprocess
     internal import SystemPackage
 #endif
 
-/// What systemd-logind says of shutdowns. A process of `systemd-inhibit` holds its lock for as long as a process of
-/// `busctl` follows its signals: so the kernel lets go of the lock whatever happens to the kubelet, and the kubelet
+/// Shutdown signals from systemd-logind. A `systemd-inhibit` process holds the inhibitor lock for as long as a `busctl`
+/// process monitors the signals: so the kernel releases the lock whatever happens to the kubelet, and the kubelet
 /// speaks no D-Bus itself.
 struct LogindSource: ShutdownSource {
     private static let manager = "org.freedesktop.login1.Manager"
     private static let path = "/org/freedesktop/login1"
     private static let overridePath = "/etc/systemd/logind.conf.d/99-kubelet.conf"
 
-    /// How long a shutdown is to be held up.
+    /// The time for which a shutdown is inhibited.
     let delay: Duration
     var inhibitPath = "/usr/bin/systemd-inhibit"
     var busctlPath = "/usr/bin/busctl"
@@ -67,7 +67,7 @@ struct LogindSource: ShutdownSource {
         }
     }
 
-    /// Whether a line of `busctl` tells of a shutdown that begins; nil when it tells of something else.
+    /// True if a line from `busctl` signals the start of a shutdown; nil for an unrelated line.
     static func isBeginning(_ line: String) -> Bool? {
         guard let message = try? JSONParser.parse(Array(line.utf8)), message["type"]?.string == "signal",
             message["member"]?.string == "PrepareForShutdown", message["interface"]?.string == Self.manager,

@@ -1,7 +1,7 @@
 internal import Synchronization
 
-/// Whether the machine is about to shut down: set by the shutdown manager, read by whoever admits pods or reports the
-/// node.
+/// The flag for an imminent node shutdown: set by the shutdown manager, read by pod admission and node status
+/// reporting.
 ///
 /// State: `Mutex`.
 final class ShutdownBoard: Sendable {

@@ -12,7 +12,7 @@ struct ShutdownManager: Sendable {
     let source: any ShutdownSource
 
     private static let lookInterval = Duration.milliseconds(50)
-    /// Where there is no logind, there may be one later.
+    /// The retry backoff: a missing logind may appear later.
     private static let pause = (first: Duration.seconds(5), max: Duration.seconds(300))
 
     /// Watches until cancelled.

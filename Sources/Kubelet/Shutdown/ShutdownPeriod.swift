@@ -1,6 +1,6 @@
 internal import Core
 
-/// How long pods of a priority, and of those above it up to the next period's, have when the node shuts down.
+/// The node shutdown grace period for pods from one priority up to that of the next period.
 package struct ShutdownPeriod: Hashable, Sendable {
     /// The lowest priority that it is for.
     package var priority: Int32
@@ -16,7 +16,7 @@ package struct ShutdownPeriod: Hashable, Sendable {
     /// From this priority on pods are critical: `system-cluster-critical`.
     static let criticalPriority: Int32 = 2_000_000_000
 
-    /// What `--shutdown-grace-period` and `--shutdown-grace-period-critical-pods` come to; none when both are zero.
+    /// The periods for `--shutdown-grace-period` and `--shutdown-grace-period-critical-pods`; empty if both are zero.
     /// - Throws: `ShutdownFlagError` when they contradict each other.
     package static func periods(total: Duration, critical: Duration) throws(ShutdownFlagError) -> [ShutdownPeriod] {
         guard total >= .zero, critical >= .zero, critical <= total else {
@@ -55,7 +55,7 @@ package struct ShutdownPeriod: Hashable, Sendable {
 
 /// A flag about the node's shutdown that cannot be.
 package struct ShutdownFlagError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Which flag, and what would be right.
+    /// The message, naming the flag and its valid values.
     package var description: String
 
     init(_ description: String) { self.description = description }

@@ -10,7 +10,7 @@ struct ShutdownPlan: Equatable {
     struct Step: Equatable {
         /// By uid, how long each may take; a pod that wants less gets less.
         var graces: [String: Duration]
-        /// How long all of them are waited for.
+        /// The timeout for all of these pods to terminate.
         var limit: Duration
     }
 

@@ -1,4 +1,4 @@
-/// Where the kubelet learns from that the machine is about to shut down, and what holds the shutdown up meanwhile.
+/// A source of node shutdown notifications, which inhibits the shutdown in the meantime.
 protocol ShutdownSource: Sendable {
     /// Follows until cancelled. `handle` is called with true when a shutdown begins, and the shutdown waits for its
     /// return; with false when it was called off.

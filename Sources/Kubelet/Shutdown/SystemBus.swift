@@ -12,7 +12,7 @@ struct SystemBus: Sendable {
 
     var busctlPath = "/usr/bin/busctl"
 
-    /// What busctl prints when it is called so.
+    /// Runs `busctl` with these arguments and returns its output.
     func output(_ arguments: [String]) async throws -> String {
         let result = try await Subprocess.run(
             .path(FilePath(self.busctlPath)),

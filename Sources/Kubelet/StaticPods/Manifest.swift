@@ -42,7 +42,7 @@ enum Manifest {
         return pod
     }
 
-    /// What the API server is shown of a static pod.
+    /// The mirror pod that represents a static pod in the API server.
     static func mirror(of pod: CoreV1.Pod, node: CoreV1.Node) -> CoreV1.Pod {
         var mirror = pod
         mirror.metadata.uid = ""

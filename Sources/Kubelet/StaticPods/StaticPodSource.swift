@@ -86,7 +86,7 @@ final class StaticPodSource: Sendable {
 
     // MARK: Mirrors
 
-    /// Whether the mirror is there.
+    /// Publishes the mirror pod; returns true if it exists.
     private func showMirror(of pod: CoreV1.Pod) async -> Bool {
         guard let client = self.client, let cluster = self.cluster else { return true }
         let (namespace, name) = (pod.metadata.namespace, pod.metadata.name)

@@ -11,9 +11,9 @@ struct PodStats {
     let pod: CoreV1.Pod
     let sandbox: CRI.PodSandboxStats
     let containers: [CRI.ContainerStats]
-    /// When containers were made, by their ids.
+    /// Container creation times, by container ID.
     let createdAt: [String: Instant]
-    /// Where the pod's volumes are on the host, by name.
+    /// The host paths of the pod's volumes, by name.
     let places: [String: String]
 
     /// - Parameter isShort: leaves out everything but processors and memory.

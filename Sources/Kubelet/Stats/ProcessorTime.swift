@@ -1,13 +1,13 @@
 internal import Linux
 
-/// What the machine's processors have done since it started, from /proc/stat (proc(5)).
+/// The machine's CPU time since boot, from /proc/stat (proc(5)).
 struct ProcessorTime: Hashable, Sendable {
     /// Ticks of its clock a second, the same on every architecture.
     private static let nanosecondsPerTick = 10_000_000.0
 
     /// All processors' time together, without what they spent idle or waiting.
     var nanoseconds: UInt64
-    /// When the machine started, in seconds since 1970.
+    /// The boot time, in seconds since 1970.
     var startedAt: Int64
 
     /// Nil when the text is another.

@@ -35,7 +35,7 @@ struct StatsFields {
         return .object(fields)
     }
 
-    /// What somebody has of a file system, and what is left of it.
+    /// File system stats: one consumer's usage, and the space still available.
     func files(bytes: UInt64?, inodes: UInt64?, on system: FileSystemUsage?) -> JSONObject {
         var fields: JSONObject = ["time": self.time]
         if let system {

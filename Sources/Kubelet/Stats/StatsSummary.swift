@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// What the node and its pods use, as `/stats/summary` says it.
+/// The resource usage of the node and its pods, as served at `/stats/summary`.
 struct StatsSummary {
     let context: KubeletContext
     let provider: StatsProvider

@@ -24,7 +24,7 @@ struct PodConditions {
         }
     }
 
-    /// Whether the kubelet alone decides a condition.
+    /// True if the kubelet alone owns this condition type.
     static func isOwn(_ type: String) -> Bool { Self.owned.contains(type) }
 
     func make(

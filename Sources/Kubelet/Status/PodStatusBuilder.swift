@@ -14,7 +14,7 @@ struct PodStatusBuilder {
     let node: NodeFacts
     /// The status as last computed: where moments of transitions come from.
     let previous: CoreV1.PodStatus
-    /// Why the kubelet itself ended the pod.
+    /// The reason why the kubelet itself terminated the pod.
     let failure: WaitingReason?
     /// All containers are through and none comes again.
     let isOver: Bool
@@ -147,7 +147,7 @@ struct PodStatusBuilder {
         return status
     }
 
-    /// What belongs to features that have to be switched on.
+    /// Fills in the feature-gated fields of a container status.
     private func fillResources(
         _ status: inout CoreV1.ContainerStatus,
         _ container: CoreV1.Container,

@@ -7,7 +7,7 @@ internal import Wire
 /// The API server's status counts as it was last seen, not as it was last written. So whatever others make of it, and
 /// whichever write is lost, the kubelet's word comes back.
 struct StatusManager: Sendable {
-    /// What is to be done now.
+    /// The next action to take.
     enum Step: Hashable, Sendable {
         /// Nothing before one of the two statuses changes.
         case wait
@@ -71,7 +71,7 @@ struct StatusManager: Sendable {
         return self.isDeletionDue ? .delete : .wait
     }
 
-    /// What others wrote into the status stays: conditions of theirs, and the nominated node.
+    /// Merges the status, keeping the fields of other writers: their conditions and `nominatedNodeName`.
     static func merge(_ status: CoreV1.PodStatus, over current: CoreV1.PodStatus) -> CoreV1.PodStatus {
         var merged = status
         merged.nominatedNodeName = current.nominatedNodeName

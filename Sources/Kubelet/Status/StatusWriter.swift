@@ -8,7 +8,7 @@ internal import Synchronization
 ///
 /// State: `Mutex`; `run` belongs to one task.
 final class StatusWriter: Sendable {
-    /// What came of a write.
+    /// The result of a status write.
     enum Answer: Sendable {
         /// The server has the object so now.
         case stored(CoreV1.Pod)

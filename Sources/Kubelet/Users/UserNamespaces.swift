@@ -9,7 +9,7 @@ internal import Wire
 struct UserNamespaces: Sendable {
     private static let idsPerPod: UInt32 = 65_536
 
-    /// Where the directories of pods are.
+    /// The parent of the pod directories.
     private let directory: String
     private let podsMax: UInt32
     /// One pod at a time looks for a range.

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Linux
 
-/// What a hostPath volume says must be there, checked and, where it says so, made.
+/// Checks a hostPath volume against its `type`, and creates the path if the type says so.
 enum HostPathCheck {
     static func prepare(_ path: String, type: String) throws(OperationError) {
         do throws(SyscallError) {

@@ -8,7 +8,7 @@ struct PayloadBuilder {
     struct Token: Hashable, Sendable {
         var text: String
         var refreshAt: Instant
-        /// When it ends, as the API server says it.
+        /// The token's expiration time, as reported by the API server.
         var expiration = MetaV1.Time()
     }
 

@@ -15,6 +15,6 @@ extension CoreV1.PodSpec {
         }
     }
 
-    /// What stands for a volume among containers, none of which can have such a name.
+    /// The pseudo container name of an image volume; no real container can have it.
     static func imageName(ofVolume name: String) -> String { "volume/\(name)" }
 }

@@ -12,7 +12,7 @@ struct VolumeExpander: Sendable {
     let pods: PodManager
 
     private static let interval = Duration.seconds(60)
-    /// What a claim says while it is on the way.
+    /// The conditions of a claim during volume expansion.
     private static let conditions: Set<String> = [
         "ControllerResizeError", "FileSystemResizePending", "NodeResizeError", "Resizing",
     ]

@@ -9,11 +9,11 @@ struct VolumeMounter {
     let pod: CoreV1.Pod
     let paths: PodPaths
     let system: any SystemCalls
-    /// What the pod's claims are bound to, by the names of its volumes.
+    /// The PersistentVolumes bound to the pod's claims, by the pod's volume names.
     var persistent: [String: CoreV1.PersistentVolume] = [:]
     /// The pod is new here: volumes that outlive it are still to be given to its group.
     var isFirst = false
-    /// Where volumes are that somebody else has mounted, by their names.
+    /// The paths of volumes that another mounter has mounted, by name.
     var mounted: [String: String] = [:]
 
     /// Makes all volumes, or brings those there are up to date.
@@ -57,7 +57,7 @@ struct VolumeMounter {
         throw OperationError("no volume plugin matched")
     }
 
-    /// Where a persistent volume is on this node.
+    /// The path of a PersistentVolume on this node.
     private static func place(of volume: CoreV1.PersistentVolume) throws -> String {
         let source = volume.spec.persistentVolumeSource
         if let hostPath = source.hostPath {
@@ -131,7 +131,7 @@ struct VolumeMounter {
         try self.system.mount(Mount(source: "nodev", target: path, type: "hugetlbfs", data: option))
     }
 
-    /// Whether something is mounted there: its device is another than its parent's.
+    /// True if the path is a mount point: its device differs from its parent's.
     private static func isMountPoint(_ path: String) -> Bool {
         guard let here = Files.identity(of: path), let above = Files.identity(of: Files.parent(path)) else {
             return false

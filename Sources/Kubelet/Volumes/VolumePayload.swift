@@ -9,7 +9,7 @@ struct VolumePayload: Hashable, Sendable {
     /// By path below the volume: `app/config.yaml`.
     var files: [String: File] = [:]
 
-    /// Whether a path stays below the volume and names a file.
+    /// True if a path names a file and does not escape the volume.
     static func isSafe(_ path: String) -> Bool {
         guard !path.isEmpty, !path.hasPrefix("/"), !path.hasPrefix("..") else { return false }
         return path.split(separator: "/", omittingEmptySubsequences: false).allSatisfy { part in

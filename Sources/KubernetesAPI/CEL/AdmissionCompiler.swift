@@ -2,7 +2,7 @@ package import CEL
 
 /// Compiles the expressions of one policy, or of the match conditions of one webhook.
 package struct AdmissionCompiler: Sendable {
-    /// Why an expression cannot be used, in Kubernetes' words.
+    /// A CEL compilation error, in Kubernetes' wording.
     package struct Fault: Error, Equatable {
         package var text: String
         /// The compiler's complaint alone; nil where the expression compiles.
@@ -12,7 +12,7 @@ package struct AdmissionCompiler: Sendable {
     private let environment: CELEnvironment
     /// The same without the authorizer, which messages may not ask.
     private let messageEnvironment: CELEnvironment
-    /// What the policy's variables come to, so far as they were compiled.
+    /// The types of the policy's variables compiled so far.
     private var variables: [String: CELType]?
 
     /// - Parameter hasVariables: whether the policy has variables.

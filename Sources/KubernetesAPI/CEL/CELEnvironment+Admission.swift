@@ -1,7 +1,7 @@
 package import CEL
 
 extension CELEnvironment {
-    /// What expressions of admission may name (Kubernetes' `pkg/admission/plugin/cel/compile.go`).
+    /// The CEL environment for admission expressions (Kubernetes' `pkg/admission/plugin/cel/compile.go`).
     /// - Parameters:
     ///   - object: what is known of the object and of the old one.
     ///   - params: what is known of the parameters; nil where there are none.

@@ -2,8 +2,7 @@ package import CEL
 package import Wire
 
 extension CELType {
-    /// What expressions know of a message of the schema: its fields by their names in JSON, found when they are asked
-    /// for, because messages may hold themselves.
+    /// The CEL type of a message: its fields by JSON name, resolved lazily because messages may be recursive.
     package init(_ schema: MessageSchema) {
         if let form = JSONForm(schema) {
             self = Self.formed(form)

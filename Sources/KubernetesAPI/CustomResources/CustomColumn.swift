@@ -3,7 +3,7 @@ internal import Wire
 
 /// A column that a custom resource's definition adds to its tables.
 struct CustomColumn: Sendable {
-    /// What versions without columns show beside the name.
+    /// The Age column, shown beside the name for versions without printer columns.
     static let age = CustomColumn(
         column: TableColumn(name: "Age", type: "date", description: "When the object was created."),
         path: JSONPath(".metadata.creationTimestamp")

@@ -1,11 +1,11 @@
 package import Core
 internal import Wire
 
-/// What one version of a custom resource's definition says of its objects, beyond names and verbs.
+/// The description of a CRD version's objects, beyond names and verbs.
 ///
 /// A new one is made whenever the definition changes, so identity tells whether two requests saw the same schema.
 package final class CustomKind: Sendable {
-    /// Where the number of replicas and its like stand in an object.
+    /// The field paths of the `scale` subresource: replicas and selector.
     package struct Scale: Hashable, Sendable {
         package var specReplicas: [String]
         package var statusReplicas: [String]
@@ -26,9 +26,9 @@ package final class CustomKind: Sendable {
     package let storageVersion: String
     /// Fields that queries may name, beside those of the metadata.
     package let selectableFields: [String: [String]]
-    /// What users of the version are warned of; nil where it is not deprecated.
+    /// The deprecation warning; nil if the version is not deprecated.
     package let warning: String?
-    /// Who turns objects into other versions; nil where only their `apiVersion` changes.
+    /// The conversion webhook; nil if conversion changes only `apiVersion`.
     package let converter: APIExtensionsV1.WebhookConversion?
     private let columns: [CustomColumn]
 
@@ -92,7 +92,7 @@ package final class CustomKind: Sendable {
 }
 
 extension CustomKind {
-    /// What an address does not write, as paths into the object.
+    /// The reset fields: the paths that a write to this endpoint leaves unchanged.
     package func resetPaths(subresource: String) -> [String] {
         guard self.hasStatus else { return [] }
         guard subresource == "status" else { return subresource.isEmpty ? ["status"] : [] }

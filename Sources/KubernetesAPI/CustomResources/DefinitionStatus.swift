@@ -1,7 +1,7 @@
 package import Core
 internal import Wire
 
-/// What the server says of a custom resource's definition: whether its names are free, whether it is served.
+/// The status of a CRD: whether its names are accepted and whether it is established.
 package enum DefinitionStatus {
     /// Holds a definition until its objects are gone.
     package static let finalizer = "customresourcecleanup.apiextensions.k8s.io"

@@ -37,7 +37,7 @@ struct EmbeddedObjects {
         }
     }
 
-    /// What is wrong with them as objects.
+    /// Validates embedded resources as Kubernetes objects.
     static func errors(_ value: JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace) -> [FieldError] {
         guard schema.hasEmbedded else { return [] }
         switch value {

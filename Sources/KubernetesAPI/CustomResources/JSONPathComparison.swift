@@ -1,4 +1,4 @@
-/// What a `JSONPath` compares values by.
+/// A comparison operator in a `JSONPath`.
 enum JSONPathComparison: String, Hashable, Sendable {
     case equal = "=="
     case notEqual = "!="

@@ -48,7 +48,7 @@ struct JSONPathParser {
         return text
     }
 
-    /// What comes first and is like this.
+    /// Consumes the leading characters that match.
     private mutating func take(while isTaken: (Character) -> Bool) -> Substring {
         let taken = self.rest.prefix(while: isTaken)
         self.rest = self.rest.dropFirst(taken.count)

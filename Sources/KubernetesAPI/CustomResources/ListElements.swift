@@ -9,7 +9,7 @@ enum ListElements {
         return elements.map { byKeys[Self.keys($0, schema)] }
     }
 
-    /// What tells an element of a list that is a map from the others.
+    /// The key values that identify an element of a list of type `map`.
     private static func keys(_ element: JSONValue, _ schema: StructuralSchema) -> [JSONValue?] {
         schema.listMapKeys.map { element[$0] ?? schema.items?.properties[$0]?.standard }
     }

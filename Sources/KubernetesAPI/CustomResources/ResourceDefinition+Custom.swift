@@ -4,7 +4,7 @@ extension ResourceDefinition {
     private static let verbs: [Verb] = [.delete, .deletecollection, .get, .list, .patch, .create, .update, .watch]
     private static let terminatingVerbs: [Verb] = [.delete, .deletecollection, .get, .list, .watch]
 
-    /// What discovery tells that can be asked: of a kind that is going away, what makes nothing new.
+    /// The verbs listed in discovery; for a terminating CRD, only those that create nothing.
     package var discoveredVerbs: [Verb] {
         self.isTerminating ? Self.terminatingVerbs : self.verbs
     }
@@ -88,7 +88,7 @@ extension ResourceDefinition {
 }
 
 extension APIExtensionsV1.CustomResourceDefinition {
-    /// Whether a condition holds.
+    /// True if the condition has the status `True`.
     package func isTrue(_ condition: String) -> Bool {
         self.status.conditions.contains { $0.type == condition && $0.status == "True" }
     }

@@ -5,7 +5,7 @@ struct RuleChecker {
     private(set) var errors: [FieldError] = []
     private var costLeft = CELProgram.objectCostLimit
 
-    /// What rules refuse of a whole object.
+    /// Evaluates the CEL validation rules on a whole object.
     /// - Parameter old: the object before the change; nil where it is new.
     static func errors(_ object: JSONValue, _ schema: StructuralSchema, from old: JSONValue?) -> [FieldError] {
         guard schema.hasRules else { return [] }
@@ -105,7 +105,7 @@ struct RuleChecker {
 }
 
 extension SchemaRule {
-    /// What the error says: the message, or else the rule.
+    /// The error text: the rule's `message`, or else the rule itself.
     var shown: String {
         self.message.isEmpty ? "failed rule: \(self.text.drop { $0.isWhitespace })" : self.message
     }

@@ -2,9 +2,9 @@ internal import CEL
 
 /// Estimates what the expressions of a schema may cost for one object, and refuses what may cost too much.
 struct RuleCosts {
-    /// What one expression may cost (`StaticEstimatedCostLimit`).
+    /// The CEL cost limit for one expression (`StaticEstimatedCostLimit`).
     private static let expressionLimit: UInt64 = 10_000_000
-    /// What all of a schema may cost together (`StaticEstimatedCRDCostLimit`).
+    /// The CEL cost limit for all expressions of a schema (`StaticEstimatedCRDCostLimit`).
     private static let schemaLimit: UInt64 = 100_000_000
     private static let remedy =
         "(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings "

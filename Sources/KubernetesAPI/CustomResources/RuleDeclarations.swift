@@ -1,6 +1,6 @@
 internal import CEL
 
-/// What must hold of the rules of a schema.
+/// Validation of a schema's `x-kubernetes-validations`.
 enum RuleDeclarations {
     static func errors(_ json: JSONValue, _ path: FieldPath, isRoot: Bool) -> [FieldError] {
         guard let rules = json["x-kubernetes-validations"]?.array, !rules.isEmpty else { return [] }

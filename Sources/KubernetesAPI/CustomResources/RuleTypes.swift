@@ -1,7 +1,7 @@
 internal import CEL
 
 extension CELType {
-    /// What expressions know of a value of a custom resource.
+    /// The CEL type of a value in a custom resource.
     init(_ schema: StructuralSchema, isResource: Bool = false) {
         self = RuleTypes.type(schema, isResource: isResource || schema.isEmbedded)
     }
@@ -52,6 +52,6 @@ enum RuleTypes {
         )
     }
 
-    /// What expressions may know of an object's metadata.
+    /// The metadata fields that are visible to CEL expressions.
     private static let metadata = CELObjectType("object.metadata", ["name": .string, "generateName": .string])
 }

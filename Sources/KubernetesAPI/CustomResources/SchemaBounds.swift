@@ -1,18 +1,18 @@
 internal import CEL
 
-/// How large custom resources' values may be, by their schemas: so large that one fills a request, where the schema
-/// does not say (Kubernetes' `pkg/cel/common/schemas.go`, `pkg/cel/limits.go`).
+/// Size bounds of custom resource values, from their schemas; without a declared bound, a value may fill a request
+/// (Kubernetes' `pkg/cel/common/schemas.go`, `pkg/cel/limits.go`).
 struct SchemaBounds {
     /// Of a request, in bytes.
     private static let requestMax: UInt64 = 3 << 20
-    /// What a text or a list takes besides its content.
+    /// The size of a string's quotes or a list's brackets.
     private static let delimiters: UInt64 = 2
 
     let bounds: CELBounds
     /// The fewest bytes that a value takes as JSON.
     let bytesMin: UInt64
 
-    /// How many such values a request can hold.
+    /// The maximum number of such values in a request.
     var countMax: UInt64 { Self.requestMax / (self.bytesMin + 1) }
 
     /// Nil where expressions do not see the value.

@@ -1,4 +1,4 @@
-/// What must hold of each part of a custom resource's schema, whether or not the whole is structural.
+/// Validation of each node of a CRD schema, whether or not the schema is structural.
 struct SchemaDeclarationRules {
     private static let types: Set<String> = ["integer", "number", "boolean", "string", "object", "array"]
 

@@ -25,7 +25,7 @@ enum SchemaFormat {
         "isbn": { Self.isISBN10(Self.digits($0)) || Self.isISBN13(Self.digits($0)) },
     ]
 
-    /// Whether a text has the form; true where nothing is known of the format.
+    /// True if the string matches the `format`, or the format is unknown.
     static func isValid(_ text: String, _ format: String) -> Bool {
         Self.checks[Self.normalized(format)]?(text) ?? true
     }

@@ -12,7 +12,7 @@ struct SchemaPattern: Sendable {
     /// A text that takes too long to match does not.
     func matches(_ value: String) -> Bool { self.expression.isFound(in: value) ?? false }
 
-    /// Why a text is no expression; nil where it is one.
+    /// The syntax error in a regular expression; nil if it is valid.
     static func fault(in text: String) -> String? {
         do throws(RegexSyntaxError) {
             _ = try LinearRegex(text)

@@ -37,12 +37,12 @@ struct SchemaRule: Sendable {
         "FieldValueForbidden": .forbidden, "FieldValueDuplicate": .duplicate,
     ]
 
-    /// Whether an expression names a variable; names inside of other names do not count.
+    /// True if an expression references a variable; parts of longer identifiers do not count.
     static func names(_ variable: String, in text: String) -> Bool {
         text.split { !($0.isLetter || $0.isNumber || $0 == "_") }.contains { $0 == variable }
     }
 
-    /// What the expressions of a rule may name.
+    /// The CEL environment for a rule's expressions.
     static func environment(_ json: JSONValue, _ scope: Scope) -> CELEnvironment {
         let type = CELType(scope.schema, isResource: scope.isResource)
         let isOptional = json["optionalOldSelf"]?.bool ?? false

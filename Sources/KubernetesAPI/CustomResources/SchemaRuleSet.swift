@@ -1,4 +1,4 @@
-/// What a schema demands of a value, beside its type and what stands where in it.
+/// A schema's value validations: its constraints other than type and structure.
 package struct SchemaRuleSet: Sendable {
     package let format: String?
     package let pattern: String?

@@ -8,7 +8,7 @@ struct SchemaValidator {
 
     private(set) var errors: [FieldError] = []
 
-    /// What is wrong with a whole object.
+    /// Validates a whole object against its schema.
     /// - Parameter old: the object before the change; nil where it is new.
     static func errors(_ object: JSONValue, _ schema: StructuralSchema, from old: JSONValue? = nil) -> [FieldError] {
         var validator = Self()

@@ -6,7 +6,7 @@ package struct StructuralOwnership: OwnershipSchema {
         /// An object with `apiVersion`, `kind` and `metadata`.
         case resource(StructuralSchema)
         case value(StructuralSchema)
-        /// What messages declare: the metadata.
+        /// A value with a built-in message schema: the metadata.
         case declared(MessageOwnership)
         case text
         /// Nothing is known of it.

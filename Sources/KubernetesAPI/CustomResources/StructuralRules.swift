@@ -1,4 +1,4 @@
-/// What must hold of the schema of a custom resource, so that its objects can be pruned, defaulted and published.
+/// Validation that a CRD schema is structural, as pruning, defaulting and publishing require.
 struct StructuralRules {
     private enum Level {
         case root, item, field
@@ -14,7 +14,7 @@ struct StructuralRules {
 
     private var errors: [FieldError] = []
 
-    /// What is wrong with a schema, in the order of the messages.
+    /// The violations in a schema, ordered by message.
     static func errors(_ schema: JSONValue, _ path: FieldPath) -> [FieldError] {
         var rules = Self()
         rules.check(schema, .root, path)
@@ -107,7 +107,7 @@ struct StructuralRules {
         }
     }
 
-    /// What a schema beside others may not say, since it belongs where the value stands.
+    /// The keywords forbidden inside a logical junctor such as `anyOf`; they belong in the value's own schema.
     private static let forbidden: [(name: String, text: String)] = [
         ("type", "must be empty to be structural"), ("additionalProperties", "must be undefined to be structural"),
         ("default", "must be undefined to be structural"), ("title", "must be empty to be structural"),
@@ -139,7 +139,7 @@ struct StructuralRules {
         }
     }
 
-    /// What schemas beside others speak of must be declared where it stands.
+    /// Checks that everything named inside a logical junctor is also declared outside of it.
     private mutating func checkCompleteness(_ rules: JSONValue, _ schema: JSONValue, _ path: FieldPath) {
         for name in ["anyOf", "allOf", "oneOf"] {
             for (index, nested) in (rules[name]?.array ?? []).enumerated() {

@@ -3,7 +3,7 @@
 ///
 /// Built once from a definition and shared by all requests.
 package final class StructuralSchema: Sendable {
-    /// What objects may hold beside the properties that are named.
+    /// A schema's `additionalProperties`.
     package enum Additional: Sendable {
         /// Anything.
         case any
@@ -14,7 +14,7 @@ package final class StructuralSchema: Sendable {
     package let type: String
     /// The members of an object that are named.
     package let properties: [String: StructuralSchema]
-    /// What other members may be; nil where there may be none.
+    /// The `additionalProperties`; nil if none are allowed.
     package let additional: Additional?
     /// The elements of an array.
     package let items: StructuralSchema?
@@ -26,14 +26,14 @@ package final class StructuralSchema: Sendable {
     /// The value is such an object, or has one inside.
     let hasEmbedded: Bool
     package let isIntOrString: Bool
-    /// What stands for a value that is left out.
+    /// The `default` for an omitted value.
     package let standard: JSONValue?
     /// `atomic`, `set`, `map`; nil where the schema does not say.
     package let listType: String?
     package let listMapKeys: [String]
     /// `atomic`, `granular`; nil where the schema does not say.
     package let mapType: String?
-    /// What must hold of the value.
+    /// The value validations.
     package let rules: SchemaRuleSet
     /// Expressions that must hold of the value.
     let programs: [SchemaRule]

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What defaulting does at one message type: its own rules, then those of the messages in it.
+/// The defaulting plan for one message type: its own rules, then those of nested messages.
 struct DefaultPlan: Sendable {
     /// A message field whose values have rules.
     struct Child: Sendable {

@@ -4,7 +4,7 @@ package enum Feature: String, CaseIterable, Sendable {
     case imageVolume = "ImageVolume"
     /// Other CPUs and memory for containers while they run (KEP-1287).
     case inPlacePodVerticalScaling = "InPlacePodVerticalScaling"
-    /// What containers were promised of those, in their status.
+    /// The `allocatedResources` of resizable containers, in their status.
     case inPlacePodVerticalScalingAllocatedStatus = "InPlacePodVerticalScalingAllocatedStatus"
     /// The whole of `/proc` for containers whose pods have users of their own (KEP-4265).
     case procMountType = "ProcMountType"

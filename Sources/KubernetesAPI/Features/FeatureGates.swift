@@ -1,13 +1,13 @@
-/// Which features are switched on beside those that Kubernetes 1.32 has on.
+/// The feature gates enabled beyond the defaults of Kubernetes 1.32.
 package struct FeatureGates: Hashable, Sendable {
-    /// Why a text names no gates.
+    /// An error from parsing a list of feature gates.
     package struct ParsingError: Error, CustomStringConvertible {
         package let description: String
     }
 
     private static let groups = ["AllAlpha", "AllBeta"]
 
-    /// What may be named.
+    /// The accepted feature gate names.
     package static let names = Self.groups + Feature.allCases.map(\.rawValue)
 
     private var enabled: Set<Feature>
@@ -42,6 +42,6 @@ package struct FeatureGates: Hashable, Sendable {
         )
     }
 
-    /// Whether a feature is on.
+    /// True if the feature gate is enabled.
     package func has(_ feature: Feature) -> Bool { self.enabled.contains(feature) }
 }

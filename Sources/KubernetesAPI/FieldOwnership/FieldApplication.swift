@@ -11,7 +11,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
     package let apiVersion: String
     /// Takes fields from others that have them otherwise.
     package let isForced: Bool
-    /// What the endpoint does not write.
+    /// The reset fields, which this endpoint does not write.
     package let ignored: FieldSet
     private let convert: Conversion
 
@@ -81,7 +81,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         return try self.convert(merged.removing(gone), self.apiVersion) ?? merged
     }
 
-    /// What was removed and is owned, in whatever version its owner sees it, comes back.
+    /// Restores pruned fields that a manager still owns, in whichever API version it uses.
     private func addingBackOwned(
         _ merged: Tree,
         _ pruned: Tree,

@@ -7,8 +7,8 @@ struct FieldChanges {
         static let removed = Kinds(rawValue: 4)
     }
 
-    /// What happened to the value itself; nothing where something happened only inside of it. More than one where an
-    /// element became several with the same keys, or one of several.
+    /// The changes to the value itself; empty if only its children changed. More than one if an element became several
+    /// with the same keys, or one of several.
     var kinds: Kinds = []
     /// Steps to what changed inside, sorted.
     var inside: [(element: FieldPathElement, changes: FieldChanges)] = []

@@ -1,4 +1,4 @@
-/// How one state of an object differs from another, as sets of fields.
+/// The diff between two states of an object, as field sets.
 package struct FieldComparison: Hashable, Sendable {
     package var added = FieldSet()
     package var modified = FieldSet()
@@ -7,7 +7,7 @@ package struct FieldComparison: Hashable, Sendable {
     package init() {}
 
     package var isSame: Bool { self.added.isEmpty && self.modified.isEmpty && self.removed.isEmpty }
-    /// What the newer state has that the older has not, or has otherwise.
+    /// The fields added or modified in the newer state.
     package var changed: FieldSet { self.added.union(self.modified) }
 
     /// Compares two states of an object.

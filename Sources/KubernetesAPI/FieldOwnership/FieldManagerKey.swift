@@ -1,4 +1,4 @@
-/// Who owns fields, and by what kind of write: the identity of an entry of `metadata.managedFields`.
+/// A field manager and its operation: the identity of an entry of `metadata.managedFields`.
 package struct FieldManagerKey: Hashable, Sendable {
     package enum Operation: String, Hashable, Sendable {
         case apply = "Apply"
@@ -31,7 +31,7 @@ package struct FieldManagerKey: Hashable, Sendable {
         return name
     }
 
-    /// What Go prints: letters, marks, numbers, punctuation, symbols and the ASCII space.
+    /// True if printable as Go defines it: letters, marks, numbers, punctuation, symbols and the ASCII space.
     package static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
         if scalar == " " { return true }
         switch scalar.properties.generalCategory {

@@ -1,5 +1,5 @@
 extension FieldManagers {
-    /// How the new state of an object differs from the old one, in a version; nil where that is served no longer.
+    /// Diffs an object's old and new state in an API version; nil if that version is no longer served.
     package typealias ComparisonInVersion = (_ apiVersion: String) throws -> FieldComparison?
 
     /// Takes what a write changed and removed from all who own it.

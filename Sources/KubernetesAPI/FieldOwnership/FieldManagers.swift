@@ -1,11 +1,11 @@
 /// The owners of an object's fields (`metadata.managedFields`), by who they are.
 package struct FieldManagers: Hashable, Sendable {
-    /// What one manager owns.
+    /// The fields owned by one manager.
     package struct Owned: Hashable, Sendable {
         package var fields: FieldSet
         /// The version of the object that the fields are of.
         package var apiVersion: String
-        /// When the manager last took fields.
+        /// The time at which the manager last took ownership of fields.
         package var time: MetaV1.Time?
 
         package init(fields: FieldSet, apiVersion: String, time: MetaV1.Time?) {
@@ -47,7 +47,7 @@ package struct FieldManagers: Hashable, Sendable {
         self.joinOldUpdaters()
     }
 
-    /// What the server sets or what names the object: owned by nobody.
+    /// The fields that no manager owns: those that the server sets or that identify the object.
     static let system = FieldSet(
         paths: [["apiVersion"], ["kind"], ["metadata"]].map { $0.map { .member($0) } }
             + [

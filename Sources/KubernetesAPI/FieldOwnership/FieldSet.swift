@@ -54,7 +54,7 @@ package struct FieldSet: Hashable, Sendable {
         if rest.isEmpty { self.nodes[place].isMember = true } else { self.nodes[place].children.insert(rest) }
     }
 
-    /// Whether the path itself is in the set.
+    /// True if the path itself is a member of the set.
     package func contains(_ path: [FieldPathElement]) -> Bool {
         var set = self
         for (index, element) in path.enumerated() {

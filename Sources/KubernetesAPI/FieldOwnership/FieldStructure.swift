@@ -1,4 +1,4 @@
-/// How far into a value ownership of fields goes.
+/// The granularity of field ownership within a value.
 package enum FieldStructure: Hashable, Sendable {
     /// Owned as a whole: scalars, and what the schema declares atomic.
     case whole(FieldScalar)
@@ -12,7 +12,7 @@ package enum FieldStructure: Hashable, Sendable {
     case free
 }
 
-/// What a value owned as a whole may be.
+/// The possible types of an atomic value.
 package enum FieldScalar: Hashable, Sendable {
     case string, number, bool, list, object
     /// Anything: amounts, times, raw JSON.

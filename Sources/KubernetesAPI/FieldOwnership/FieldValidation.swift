@@ -1,6 +1,6 @@
 /// Holds a configuration against its schema: what does not fit can be neither merged nor owned.
 struct FieldValidation {
-    /// What is wrong, with its path: `.spec.replicas: expected numeric (int or float), got string`.
+    /// The errors, each with its path: `.spec.replicas: expected numeric (int or float), got string`.
     private(set) var errors: [String] = []
 
     /// The errors as one text, in the words of structured-merge-diff; nil where there are none.
@@ -77,7 +77,7 @@ struct FieldValidation {
         }
     }
 
-    /// Why an element cannot be told from others.
+    /// The reason why a list element has no usable key.
     private static func reason<Schema: OwnershipSchema>(_ element: JSONValue, _ list: JSONTree<Schema>) -> String {
         guard case .keyed(let names) = list.structure else {
             switch element {

@@ -1,5 +1,5 @@
-/// What `kubectl apply` noted on the client's side before it applied on the server's: an annotation with the whole
-/// configuration. As manager `kubectl`, server-side apply takes over from it.
+/// The last-applied-configuration annotation, in which client-side `kubectl apply` keeps the whole configuration.
+/// Server-side apply takes over from it for the manager `kubectl`.
 enum LastApplied {
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
     /// The manager that takes over.

@@ -84,7 +84,7 @@ package struct MessageTree: OwnershipTree {
         }
     }
 
-    /// What JSON shows of a field that is not set.
+    /// The JSON value of an unset field.
     private static func absent(_ field: FieldSchema) -> Content {
         guard field.label == .singular, !field.isPointer else { return .null }
         switch field.kind {

@@ -1,11 +1,10 @@
-/// What the schema says of a value, as far as ownership of fields goes: built-in kinds and custom resources each have
-/// theirs.
+/// A value's schema for field ownership; built-in kinds and custom resources each implement it.
 package protocol OwnershipSchema: Sendable {
-    /// How far ownership goes into the value.
+    /// The granularity of ownership within the value.
     var structure: FieldStructure { get }
     /// The schema of a member of an object; nil where the object may not have it.
     func member(_ name: String) -> Self?
-    /// Whether a member is declared by name, as those of structs are, unlike the keys of maps.
+    /// True if the member is a declared struct field, as opposed to a map key.
     func declares(_ name: String) -> Bool
     /// The schema of a list's elements.
     var element: Self? { get }

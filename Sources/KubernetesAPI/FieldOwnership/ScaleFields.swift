@@ -14,7 +14,7 @@ package struct ScaleFields: Sendable {
         self.parentReplicas = FieldSet(paths: [replicas.map { .member($0) }])
     }
 
-    /// Who owns the number of replicas, as `scale` has it.
+    /// The managers of the replicas field, as the `scale` subresource shows them.
     package func managers(of parent: FieldManagers) -> FieldManagers {
         var scale = FieldManagers()
         scale.owned = parent.owned.filter { self.hasReplicas($0.value) }.mapValues {

@@ -1,10 +1,10 @@
 internal import Synchronization
 internal import Wire
 
-/// How a message and all that can be inside it stands in JSON, worked out once for each type of object: nothing in here
-/// has to be counted, copied or looked up by name while objects are written.
+/// The JSON layout of a message and all nested types, computed once per object type, so that nothing in it is counted,
+/// copied or looked up by name during encoding.
 final class JSONLayout: Sendable {
-    /// What the bytes of a field are.
+    /// The protobuf type of a field.
     enum Kind: UInt8 {
         case bool, int32, int64, uint32, uint64, double, float, string, bytes, message
 

@@ -66,7 +66,7 @@ package struct JSONObject: Sendable {
         return self.members.sorted { $0.key.precedesInBytes($1.key) }
     }
 
-    /// Where a member stands among the others.
+    /// The index of a member.
     func place(of key: String) -> Int? {
         if let places = self.places { return places[key] }
         return self.members.firstIndex { $0.key == key }

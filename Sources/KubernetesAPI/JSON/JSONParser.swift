@@ -7,7 +7,7 @@ package struct JSONParser {
     package private(set) var duplicates: [String] = []
 
     private let bytes: [UInt8]
-    /// Where it reads next; after an error, where that is.
+    /// The read offset; after an error, the offset of the error.
     package private(set) var position = 0
     private var path: [PathElement] = []
 

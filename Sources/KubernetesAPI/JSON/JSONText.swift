@@ -24,7 +24,7 @@ extension [UInt8] {
         self.append(UInt8(ascii: "\""))
     }
 
-    /// How Go writes a byte that does not stand for itself; `length`: the bytes that the escape stands for.
+    /// Go's escape sequence for a byte that needs one; `length`: the number of bytes that it replaces.
     private static func escape(at index: Int, of utf8: UnsafeBufferPointer<UInt8>) -> (text: String, length: Int)? {
         let byte = utf8[index]
         switch byte {
@@ -55,7 +55,7 @@ extension UnsafeBufferPointer<UInt8> {
         return marks == Self.tops
     }
 
-    /// Where the next byte lies that may not stand for itself in JSON.
+    /// Finds the next byte that may need escaping in JSON.
     fileprivate func plainCount(from start: Int) -> Int {
         var index = start
         while index < self.count {

@@ -39,7 +39,7 @@ extension JSONValue {
     /// The member of an object; nil where there is none or the value is no object.
     package subscript(key: String) -> JSONValue? { self.object?[key] }
 
-    /// What Go's decoder calls the value in its messages.
+    /// The value's type name in the error messages of Go's decoder.
     package var kindName: String {
         switch self {
         case .null: "null"

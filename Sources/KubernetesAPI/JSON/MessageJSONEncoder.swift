@@ -56,14 +56,15 @@ package struct MessageJSONEncoder {
         }
     }
 
-    /// Whether nothing is written of a field that is not set. Go leaves no struct out that is not a pointer.
+    /// True if the field is omitted when unset (`omitempty`). Go never omits a non-pointer struct.
     static func isLeftOut(_ field: FieldSchema) -> Bool {
         guard field.isOmittedWhenEmpty else { return false }
         if field.label == .singular, !field.isPointer, case .message = field.kind { return false }
         return true
     }
 
-    /// Whether the objects in a field say what they are. The API server adds that to claim templates alone.
+    /// True if the objects in a field carry `apiVersion` and `kind`. The API server adds them only to volume claim
+    /// templates.
     static func isTyped(_ field: FieldSchema, in schema: MessageSchema) -> Bool {
         schema == AppsV1.StatefulSetSpec.schema && field.message == CoreV1.PersistentVolumeClaim.schema
     }

@@ -10,7 +10,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
     /// The bytes are none that this reads; whoever decodes them is told why.
     struct Unreadable: Error {}
 
-    /// Where the content of a field lies, and the next occurrence of the same field (-1: there is none).
+    /// The byte range of a field's content, and the next occurrence of the same field (-1: none).
     struct Span {
         var start: Int
         var end: Int
@@ -26,7 +26,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
     let layout: JSONLayout
     private var bytes = ScratchList<UInt8>(capacity: 1024)
     var output = ScratchList<UInt8>(capacity: 1024)
-    /// What is noted of the messages that are being written, the innermost last.
+    /// The field spans of the messages being encoded, innermost last.
     var spans = ScratchList<Span>(capacity: 32)
     /// The first and the last occurrence of each field of those messages.
     private var firsts = ScratchList<Int>(capacity: 128)
@@ -221,7 +221,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         }
     }
 
-    /// Whether a value that is no pointer means the same as none. A message that is empty is written like none, too.
+    /// True if a non-pointer value is the zero value, which means unset. An empty message is encoded as unset too.
     private func isZero(_ kind: JSONLayout.Kind, _ found: Int) -> Bool {
         let span = self.spans[found]
         return switch kind {

@@ -1,6 +1,6 @@
-/// What a container's image may be called.
+/// Validation of container image references.
 package enum ImageName {
-    /// Why a name is no image reference, in Kubernetes' words; nil when it is one.
+    /// The error for an invalid image reference, in Kubernetes' wording; nil if it is valid.
     package static func problem(with name: String) -> String? {
         guard let detail = Self.detail(name) else { return nil }
         return "Failed to apply default image tag \"\(name)\": couldn't parse image name \"\(name)\": \(detail)"

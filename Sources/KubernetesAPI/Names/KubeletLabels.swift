@@ -1,6 +1,6 @@
 /// Labels of nodes that belong to kubelets.
 package enum KubeletLabels {
-    /// What a kubelet knows of its machine.
+    /// The well-known node labels with which a kubelet describes its machine.
     package static let known: Set<String> = [
         "beta.kubernetes.io/arch", "beta.kubernetes.io/instance-type", "beta.kubernetes.io/os",
         "failure-domain.beta.kubernetes.io/region", "failure-domain.beta.kubernetes.io/zone", "kubernetes.io/arch",
@@ -9,8 +9,8 @@ package enum KubeletLabels {
     ]
     private static let domains = ["kubelet.kubernetes.io", "node.kubernetes.io"]
 
-    /// Whether a kubelet may give its node a label: any, but of Kubernetes' own domains only those that are meant for
-    /// it. The API server refuses nodes with others.
+    /// True if a kubelet may set the label on its node: any label, but in Kubernetes' own domains only those meant for
+    /// kubelets. The API server rejects nodes with others.
     package static func isAllowed(_ label: String) -> Bool {
         let parts = label.split(separator: "/", maxSplits: 1)
         let domain = parts.count == 2 ? String(parts[0]) : ""

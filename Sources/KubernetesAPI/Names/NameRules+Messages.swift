@@ -1,4 +1,4 @@
-/// What clients and people know the rules by: Kubernetes' own texts.
+/// The error messages of name validation: Kubernetes' own, which clients and people recognize.
 extension NameRules {
     private static let label = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
     private static let subdomain = #"\#(label)(\.\#(label))*"#

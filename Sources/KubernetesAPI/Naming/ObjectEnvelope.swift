@@ -3,7 +3,7 @@ package import Wire
 /// The wrapping of an object in protobuf bodies, watch events and the store: `k8s\0`, then a `runtime.Unknown` that
 /// names the kind beside the object's bytes.
 package struct ObjectEnvelope: Hashable, Sendable {
-    /// What every enveloped object begins with.
+    /// The magic number that starts every protobuf envelope.
     package static let prefix: [UInt8] = [0x6B, 0x38, 0x73, 0x00]
 
     package var apiVersion: String

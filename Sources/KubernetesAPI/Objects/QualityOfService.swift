@@ -1,6 +1,6 @@
 internal import Wire
 
-/// How well a pod is provided for: what it is guaranteed decides who goes first when the node runs out.
+/// A pod's QoS class, which decides the pods to go first when the node runs out of resources.
 package enum QualityOfService: String, Hashable, Sendable, CaseIterable {
     case guaranteed = "Guaranteed"
     case burstable = "Burstable"

@@ -4,11 +4,11 @@ package enum VolumeAnnotation {
     package static let bindCompleted = "pv.kubernetes.io/bind-completed"
     /// The controller chose the other side, so it may let go of it again.
     package static let boundByController = "pv.kubernetes.io/bound-by-controller"
-    /// Who made a volume, and takes it away.
+    /// The annotation naming the provisioner that created a volume and will delete it.
     package static let provisionedBy = "pv.kubernetes.io/provisioned-by"
     /// The node of the pod that waits for a claim.
     package static let selectedNode = "volume.kubernetes.io/selected-node"
-    /// Who is to make a volume for a claim.
+    /// The annotation naming the provisioner that should create a volume for a claim.
     package static let storageProvisioner = "volume.kubernetes.io/storage-provisioner"
     /// The same, as older provisioners read it.
     package static let betaStorageProvisioner = "volume.beta.kubernetes.io/storage-provisioner"

@@ -6,7 +6,7 @@ struct JSONPatchOperation {
 
     var kind: Kind
     var path: JSONPointer
-    /// Where `move` and `copy` take the value from.
+    /// The source location of `move` and `copy`.
     var from: JSONPointer?
     /// The value of `add`, `replace` and `test`.
     var value: JSONValue?

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What the schema says about the place that a strategic merge patch is at.
+/// The schema at the current position of a strategic merge patch.
 enum PatchContext {
     /// An object whose members are a message's fields.
     case message(MessageSchema)
@@ -9,7 +9,7 @@ enum PatchContext {
     /// No schema: members merge, lists replace.
     case free
 
-    /// How a member is merged.
+    /// A member's patch strategy and merge key.
     struct Member {
         var context: PatchContext
         var strategies: [String]
@@ -19,7 +19,7 @@ enum PatchContext {
         var isReplaced: Bool { self.strategies.contains("replace") }
     }
 
-    /// Whether the schema says anything of a member.
+    /// True if the schema knows the member.
     func has(_ name: String) -> Bool {
         if case .message(let schema) = self { schema.steps(to: name)?.isEmpty == false } else { true }
     }

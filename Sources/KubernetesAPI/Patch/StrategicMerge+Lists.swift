@@ -67,7 +67,7 @@ extension StrategicMerge {
         return (changes, original.filter { element in element[mergeKey].map { !deleted.contains($0) } ?? true })
     }
 
-    /// Where in a list each identity stands first.
+    /// The index of each identity's first occurrence in a list.
     private static func places(of list: [JSONValue], by identity: (JSONValue) -> JSONValue?) -> [JSONValue: Int] {
         var places: [JSONValue: Int] = [:]
         for (index, element) in list.enumerated() {

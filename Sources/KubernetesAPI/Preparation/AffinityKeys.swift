@@ -1,6 +1,7 @@
 internal import Wire
 
-/// What `matchLabelKeys` and `mismatchLabelKeys` mean for one pod: pods with, or without, the values of its own labels.
+/// Expands `matchLabelKeys` and `mismatchLabelKeys` for one pod: they select pods with, or without, its own label
+/// values.
 package enum AffinityKeys {
     /// Adds that to the selectors of a new pod's affinity, which say all there is to look at.
     package static func resolve(in pod: inout CoreV1.Pod) {

@@ -37,7 +37,7 @@ package enum AppArmorAnnotation {
         return lonely
     }
 
-    /// What the annotation says for a field; nil for a field that says nothing valid.
+    /// The annotation value for an AppArmor profile field; nil if the field is invalid.
     static func text(_ profile: CoreV1.AppArmorProfile) -> String? {
         switch profile.type {
         case "Unconfined": "unconfined"

@@ -3,12 +3,12 @@ package import Wire
 /// The features that Kubernetes 1.32 has switched off. A write loses what belongs to them, unless the object made use
 /// of the feature before, or somebody has switched it on.
 package enum DisabledFeatures {
-    /// What one type of message has of them.
+    /// The feature-gated fields of one message type.
     private struct Plan {
         struct Field {
             var number: Int
             var feature: String
-            /// What the field says while the feature is off; nil: nothing.
+            /// The field's value while the feature is disabled; nil: unset.
             var standard: Value?
         }
 

@@ -4,7 +4,7 @@ internal import Wire
 enum JobSelector {
     static let uidLabel = "batch.kubernetes.io/controller-uid"
     private static let nameLabel = "batch.kubernetes.io/job-name"
-    /// What the labels were called before they had a prefix; clients still look for them.
+    /// The legacy label keys without a prefix; clients still look for them.
     private static let oldLabels = (uid: "controller-uid", name: "job-name")
 
     /// Labels the template and selects by the label, unless the job chose its selector by hand.
@@ -24,7 +24,7 @@ enum JobSelector {
         if job.metadata.labels.isEmpty { job.metadata.labels = job.spec.template.metadata.labels }
     }
 
-    /// What is wrong where the job came with labels or a selector that do not let it be found by what is made up here.
+    /// The errors for a Job whose own labels or selector conflict with the generated ones.
     static func errors(_ job: BatchV1.Job) -> [FieldError] {
         guard job.spec.manualSelector != true, let selector = job.spec.selector else { return [] }
         var errors = Check.required(job.metadata.uid, "metadata.uid")

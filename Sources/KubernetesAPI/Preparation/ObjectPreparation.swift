@@ -1,6 +1,6 @@
 package import Wire
 
-/// What writes make of some kinds before they are validated: values that follow from others, or that a write keeps.
+/// The preparation of some kinds before validation: sets derived values, and those that a write preserves.
 ///
 /// Names, uid, times and generation are set before; addresses and all that needs more than the object come elsewhere.
 package enum ObjectPreparation {

@@ -1,6 +1,6 @@
 /// The parts of a pod that have addresses of their own: a write through one changes nothing else.
 enum PodPart {
-    /// What a pod becomes when `sent` is written through a subresource.
+    /// The pod that results from writing `sent` through a subresource.
     static func change(of old: CoreV1.Pod, to sent: CoreV1.Pod, through subresource: String) -> CoreV1.Pod {
         var pod = old
         switch subresource {

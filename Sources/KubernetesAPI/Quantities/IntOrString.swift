@@ -1,7 +1,7 @@
 internal import Wire
 
 extension IntStr.IntOrString {
-    /// What the `type` field says of a text.
+    /// The value of `type` for a string.
     private static let stringType: Int64 = 1
 
     /// Makes the number.
@@ -17,7 +17,7 @@ extension IntStr.IntOrString {
         self.strVal = text
     }
 
-    /// Whether the value is a text.
+    /// True if the value is a string.
     package var isString: Bool { self.type == Self.stringType }
 
     /// The number, or what the text says as one; zero for other texts.

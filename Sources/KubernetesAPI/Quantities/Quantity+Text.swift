@@ -30,7 +30,7 @@ extension Quantity {
         self = text.hasPrefix("-") ? -amount : amount
     }
 
-    /// What a suffix multiplies by: a power of two, and a power of ten.
+    /// A suffix's multiplier: a power of two and a power of ten.
     private static func scale(of suffix: String) throws(QuantityError) -> (Int128, Int, Format) {
         if let index = Self.binarySuffixes.dropFirst().firstIndex(of: suffix) {
             return (Int128(1) << (10 * index), 0, .binarySI)

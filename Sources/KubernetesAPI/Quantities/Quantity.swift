@@ -2,7 +2,7 @@
 ///
 /// The value is kept as `mantissa × 10^exponent`; every suffix, binary ones too, is such a number.
 package struct Quantity: Sendable {
-    /// How the amount was written, and is written again.
+    /// The format that a quantity was parsed from and is serialized in.
     package enum Format: Sendable, Hashable {
         /// 1500m, 2M
         case decimalSI
@@ -15,7 +15,7 @@ package struct Quantity: Sendable {
     /// The value is `mantissa × 10^exponent`.
     private(set) var mantissa: Int128
     private(set) var exponent: Int
-    /// How the amount is written; it has no part in comparisons.
+    /// The serialization format; comparisons ignore it.
     package var format: Format
 
     /// The smallest amount that can be told from none: a billionth.
@@ -88,7 +88,7 @@ package struct Quantity: Sendable {
     package var value: Int64 { self.scaled(to: 0) }
     /// The amount in thousandths, rounded up.
     package var milliValue: Int64 { self.scaled(to: -3) }
-    /// Whether there is no amount.
+    /// True if the quantity is zero.
     package var isZero: Bool { self.mantissa == 0 }
     /// -1, 0 or 1.
     package var sign: Int { Int(self.mantissa.signum()) }

@@ -1,11 +1,11 @@
 /// A text that is no quantity.
 package struct QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Which part of the text is wrong.
+    /// The malformed part of a quantity.
     package enum Code: Hashable, Sendable {
         case wrongFormat, wrongNumber, wrongSuffix
     }
 
-    /// Which part of the text is wrong.
+    /// The malformed part of the quantity.
     package var code: Code
 
     /// Makes the error of a code.

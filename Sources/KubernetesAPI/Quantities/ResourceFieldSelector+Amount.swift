@@ -1,6 +1,6 @@
 extension CoreV1.ResourceFieldSelector {
-    /// What a container asked for of the resource, in units of the divisor and rounded up; nil for a resource that is
-    /// none.
+    /// The container's request or limit for the resource, in units of the divisor and rounded up; nil for an unknown
+    /// resource.
     ///
     /// - Parameter unlimited: what there is of a resource whose limit the container leaves open.
     package func amount(in container: CoreV1.Container, unlimited: (String) -> Quantity) -> String? {

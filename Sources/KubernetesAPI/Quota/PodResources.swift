@@ -1,14 +1,14 @@
 internal import Wire
 
-/// What a pod asks for as a whole: containers run side by side, init containers one after the other before them, and
-/// sidecars (init containers that keep running) beside all that come after.
+/// A pod's effective requests and limits: containers run concurrently, init containers in sequence before them, and
+/// sidecars (init containers that keep running) alongside all later ones.
 package enum PodResources {
-    /// What it must get; with the overhead of its runtime class.
+    /// The pod's requests, including its RuntimeClass overhead.
     package static func requests(of spec: CoreV1.PodSpec) -> [String: Quantity] {
         Self.add(Self.sum(spec) { $0.requests }, spec.overhead.mapValues(\.amount))
     }
 
-    /// What it may use; the overhead counts where there is a limit.
+    /// The pod's limits; the overhead is added only where there is a limit.
     package static func limits(of spec: CoreV1.PodSpec) -> [String: Quantity] {
         let limits = Self.sum(spec) { $0.limits }
         return Self.add(limits, spec.overhead.mapValues(\.amount).filter { limits[$0.key].map { !$0.isZero } ?? false })

@@ -4,7 +4,8 @@ package enum QuotaConstraint {
         "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory",
     ]
 
-    /// What containers leave unsaid of what the quota limits, in Kubernetes' words; nil when nothing is missing.
+    /// The error for containers that omit requests or limits which the quota constrains, in Kubernetes' wording; nil if
+    /// none are missing.
     package static func fault(of spec: CoreV1.PodSpec, limited: [String]) -> String? {
         let wanted = Self.obliging.intersection(limited)
         var missing: [String: Set<String>] = [:]

@@ -1,7 +1,7 @@
 package import Core
 package import Wire
 
-/// What objects use of a quota.
+/// The ResourceQuota usage of objects.
 package enum QuotaUsage {
     private static let computed = ["cpu", "memory", "ephemeral-storage"]
     /// Kinds that have a short name in quotas from before there was `count/`.
@@ -10,7 +10,7 @@ package enum QuotaUsage {
     ]
     private static let classMark = ".storageclass.storage.k8s.io/"
 
-    /// What an object uses, by the names that quotas limit; `resource` is the object's kind.
+    /// An object's usage, by quota resource name; `resource` is the object's kind.
     package static func of(_ object: Message, _ resource: GroupResource, now: Instant) -> [String: Quantity] {
         var usage: [String: Quantity] = ["count/\(resource)": Quantity(1)]
         if resource.group.isEmpty, Self.named.contains(resource.resource) { usage[resource.resource] = Quantity(1) }
@@ -33,7 +33,7 @@ package enum QuotaUsage {
         return usage
     }
 
-    /// Whether objects of a kind use what a quota limits under a name.
+    /// True if objects of a kind count against the quota resource `name`.
     package static func concerns(_ name: String, _ resource: GroupResource) -> Bool {
         if name == "count/\(resource)" { return true }
         guard resource.group.isEmpty else { return false }

@@ -1,4 +1,4 @@
-/// What becomes of an object's dependents when it is deleted.
+/// The deletion propagation policy for an object's dependents.
 package enum PropagationPolicy: String, Hashable, Sendable {
     case background = "Background"
     case foreground = "Foreground"

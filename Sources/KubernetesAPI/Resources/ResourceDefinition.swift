@@ -14,13 +14,13 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var plural: String
     /// The name of one: `deployment`.
     package var singular: String
-    /// What people type instead: `deploy`.
+    /// The short names, such as `deploy`.
     package var shortNames: [String]
     /// The collections that it is listed with: `all`.
     package var categories: [String]
-    /// Whether its objects live in namespaces.
+    /// True if the resource is namespaced.
     package var isNamespaced: Bool
-    /// What can be asked of it.
+    /// The supported verbs.
     package var verbs: [Verb]
     /// Its parts with addresses of their own.
     package var subresources: [SubresourceDefinition]
@@ -40,7 +40,7 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var schema: MessageSchema
     /// The declaration of its list; nil where it cannot be listed.
     package var listSchema: MessageSchema?
-    /// What the definition of a custom resource says of its objects; nil of built-in kinds.
+    /// The CRD's description of its objects; nil for built-in kinds.
     package var custom: CustomKind?
     /// Its definition is being deleted: nothing new is made.
     package var isTerminating = false

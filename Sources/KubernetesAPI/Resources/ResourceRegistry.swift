@@ -9,10 +9,10 @@ package struct ResourceRegistry: Sendable {
     private let byResource: [GroupVersionResource: Int]
     private let byKind: [GroupVersionKind: Int]
 
-    /// What Kubernetes 1.32 serves by default.
+    /// The resources that Kubernetes 1.32 serves by default.
     package static let builtIn = Self.builtIn(with: FeatureGates())
 
-    /// What Kubernetes 1.32 serves where these features are on.
+    /// The resources that Kubernetes 1.32 serves with these feature gates.
     package static func builtIn(with gates: FeatureGates) -> ResourceRegistry {
         let resources = ResourceTable.builtIn.resources.map { resource in
             var resource = resource

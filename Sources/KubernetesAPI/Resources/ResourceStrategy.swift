@@ -4,7 +4,7 @@ package struct ResourceStrategy: Hashable, Sendable {
     package var allowsCreateOnUpdate = false
     /// An update may leave out `metadata.resourceVersion`.
     package var allowsUnconditionalUpdate = true
-    /// What `metadata.generation` starts with; nil where the kind has none.
+    /// The initial `metadata.generation`; nil if the kind has none.
     package var initialGeneration: Int64?
     /// The paths whose change adds one to the generation; `*` is any field outside `metadata`.
     package var generationPaths: [String] = []
@@ -12,11 +12,11 @@ package struct ResourceStrategy: Hashable, Sendable {
     package var resetPaths: [String: [String]] = [:]
     /// An object keeps the status that it is created with (nodes).
     package var keepsFirstStatus = false
-    /// What a create of the object clears. A `spec` that no update may change is still given once.
+    /// The fields cleared on create. An immutable `spec` can still be set that once.
     package var clearedPaths: [String] {
         (self.resetPaths[""] ?? []).filter { $0 != "spec" && !($0 == "status" && self.keepsFirstStatus) }
     }
-    /// What becomes of dependents when a delete does not say; nil where propagation is not supported (events).
+    /// The propagation policy for a delete that specifies none; nil if propagation is not supported (events).
     package var defaultPropagation: PropagationPolicy? = .background
     /// Deletion leaves a grace period (pods).
     package var isDeletedGracefully = false

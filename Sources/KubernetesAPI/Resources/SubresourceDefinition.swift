@@ -6,9 +6,9 @@ package struct SubresourceDefinition: Hashable, Sendable {
     package var name: String
     /// The kind that is read and written; for streams (`exec`) the kind of the options.
     package var kind: GroupVersionKind
-    /// What can be asked of it.
+    /// The supported verbs.
     package var verbs: [Verb]
-    /// What must be switched on for it to be served; nil where it always is.
+    /// The feature gate required to serve it; nil if it is always served.
     package var feature: Feature?
 
     /// The declaration of the kind; nil where it is not in the schema.

@@ -1,4 +1,4 @@
-/// What can be asked of a resource, by the names that discovery and RBAC use.
+/// An API verb, as named in discovery and RBAC.
 package enum Verb: String, Hashable, Sendable, CaseIterable {
     case create, delete, deletecollection, get, list, patch, update, watch
 }

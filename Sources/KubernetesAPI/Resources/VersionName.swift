@@ -31,7 +31,7 @@ package struct VersionName: Comparable, Sendable {
         return nil
     }
 
-    /// Whether the left one comes before the right one: the more stable, then the newer, then by the text.
+    /// Orders by version priority: the more stable first, then the newer, then alphabetically.
     package static func < (left: VersionName, right: VersionName) -> Bool {
         if left.stability == 0, right.stability == 0 { return left.text < right.text }
         return (left.stability, left.major, left.minor) > (right.stability, right.major, right.minor)

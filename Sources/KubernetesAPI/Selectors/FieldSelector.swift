@@ -6,7 +6,7 @@ package struct FieldSelector: Hashable, Sendable {
     package struct Requirement: Hashable, Sendable {
         /// The name of the field as the query gives it.
         package var field: String
-        /// Whether the field must have the value, or must not.
+        /// True for `=`, false for `!=`.
         package var isEqual: Bool
         /// The value, without escapes.
         package var value: String
@@ -15,7 +15,7 @@ package struct FieldSelector: Hashable, Sendable {
     /// Sorted by field.
     package let requirements: [Requirement]
     private let paths: [MessagePath?]
-    /// Where the fields of a custom resource stand.
+    /// The CRD version that locates a custom resource's selectable fields.
     private let custom: CustomKind?
 
     /// Selects every object.
@@ -45,10 +45,10 @@ package struct FieldSelector: Hashable, Sendable {
         self.init(requirements: requirements, paths: paths, custom: resource.custom)
     }
 
-    /// Whether the selector lets every object through.
+    /// True if the selector matches every object.
     package var isEverything: Bool { self.requirements.isEmpty }
 
-    /// Whether an object of the kind is selected.
+    /// True if the selector matches this object of the kind.
     package func matches(_ object: Message) -> Bool {
         zip(self.requirements, self.paths).allSatisfy { requirement, path in
             if let custom = self.custom, let object = object.unstructured {
@@ -67,11 +67,11 @@ package struct FieldSelector: Hashable, Sendable {
 
     /// A condition on a field that holds text, which can be checked without the rest of the object.
     package struct TextRequirement: Hashable, Sendable {
-        /// Where the field stands.
+        /// The field's path.
         package var path: MessagePath
         /// The text that it must have, or must not.
         package var value: String
-        /// Whether it must.
+        /// True for `=`, false for `!=`.
         package var isEqual: Bool
     }
 

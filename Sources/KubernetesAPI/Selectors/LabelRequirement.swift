@@ -1,6 +1,6 @@
 /// One condition on an object's labels.
 package struct LabelRequirement: Hashable, Sendable {
-    /// How the label is compared.
+    /// A label selector operator.
     package enum Operator: String, Hashable, Sendable {
         case isIn = "in"
         case isNotIn = "notin"
@@ -15,7 +15,7 @@ package struct LabelRequirement: Hashable, Sendable {
 
     /// The label that is looked at.
     package let key: String
-    /// How it is compared.
+    /// The comparison operator.
     package let `operator`: Operator
     /// Sorted, each once.
     package let values: [String]
@@ -88,7 +88,7 @@ package struct LabelRequirement: Hashable, Sendable {
         "[]string{\(values.map { "\"\($0)\"" }.joined(separator: ", "))}"
     }
 
-    /// Whether labels meet the condition.
+    /// True if the labels satisfy the requirement.
     package func matches(_ labels: [String: String]) -> Bool {
         let label = labels[self.key]
         switch self.operator {

@@ -57,10 +57,10 @@ package struct LabelSelector: Hashable, Sendable {
         self.init(requirements)
     }
 
-    /// Whether the selector lets every object through.
+    /// True if the selector matches every object.
     package var isEverything: Bool { self.requirements.isEmpty && !self.matchesNothing }
 
-    /// Whether an object with these labels is selected.
+    /// True if the selector matches these labels.
     package func matches(_ labels: [String: String]) -> Bool {
         !self.matchesNothing && self.requirements.allSatisfy { $0.matches(labels) }
     }

@@ -18,7 +18,7 @@ package struct MessagePath: Hashable, Sendable {
         self.numbers = numbers
     }
 
-    /// Whether a single text stands at the path's end.
+    /// True if the path leads to a singular string field.
     package func isText(in schema: MessageSchema) -> Bool {
         var field: FieldSchema?
         for number in self.numbers {

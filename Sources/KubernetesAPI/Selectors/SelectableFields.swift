@@ -40,7 +40,7 @@ enum SelectableFields {
         CertificatesV1.CertificateSigningRequest.schema: ["spec.signerName"],
     ]
 
-    /// Where in an object the value of a query's field stands.
+    /// The path in an object of a field selector's field.
     static func path(of field: String, in resource: ResourceDefinition) throws(SelectorError) -> String {
         if field == "metadata.name" || field == "metadata.namespace" { return field }
         if let custom = resource.custom {

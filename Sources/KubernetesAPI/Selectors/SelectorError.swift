@@ -1,6 +1,6 @@
 /// A selector that cannot be read, in Kubernetes' words. Clients get it as a bad request.
 package struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What kind of fault it is.
+    /// The kinds of selector error.
     package enum Code: Hashable, Sendable {
         /// The text is no selector.
         case syntax
@@ -8,7 +8,7 @@ package struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible
         case unsupportedField
     }
 
-    /// What kind of fault it is.
+    /// The kind of error.
     package var code: Code
     /// The text that clients see.
     package var message: String

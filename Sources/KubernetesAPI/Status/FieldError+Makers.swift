@@ -30,7 +30,7 @@ extension FieldError {
         return FieldError(.notSupported, field, value, supported.isEmpty ? "" : "supported values: \(list)")
     }
 
-    /// What the value names is not there.
+    /// A `NotFound` error: the value refers to something that does not exist.
     package static func notFound(_ field: FieldPath, _ value: String) -> FieldError {
         FieldError(.notFound, field, .string(value), "")
     }

@@ -1,4 +1,4 @@
-/// What is wrong with one field, in Kubernetes' words.
+/// A validation error for one field, in Kubernetes' wording.
 package struct FieldError: Error, Hashable, Sendable {
     /// The cause's reason in a `Status`, and its text in messages.
     package enum Code: String, Hashable, Sendable {
@@ -28,13 +28,13 @@ package struct FieldError: Error, Hashable, Sendable {
         }
     }
 
-    /// What kind of fault it is.
+    /// The error type.
     package var code: Code
-    /// Where it is.
+    /// The path of the invalid field.
     package var field: FieldPath
     /// Nil where the message does not show the value.
     package var value: BadValue?
-    /// What would be right; may be empty.
+    /// The detail that explains what is valid; may be empty.
     package var detail: String
 
     init(_ code: Code, _ field: FieldPath, _ value: BadValue?, _ detail: String) {

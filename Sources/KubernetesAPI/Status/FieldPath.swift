@@ -35,7 +35,7 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
         return ends.map { FieldPath(String(self.text[..<$0])) }
     }
 
-    /// Whether it is the object itself.
+    /// True for the root path: the object itself.
     package var isRoot: Bool { self.text.isEmpty }
 }
 

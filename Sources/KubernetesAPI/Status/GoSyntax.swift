@@ -94,7 +94,7 @@ package enum GoSyntax {
             )
     }
 
-    /// What stands behind the type of a list.
+    /// The part of a Go slice literal after its type.
     private static func elements(_ texts: [String]) -> String {
         texts.isEmpty ? "(nil)" : "{\(texts.joined(separator: ", "))}"
     }

@@ -28,7 +28,7 @@ extension StatusError {
         return StatusError(.conflict, message, details: .of(resource, name))
     }
 
-    /// Why a write with an outdated `resourceVersion` is refused.
+    /// The conflict message for a write with a stale `resourceVersion`.
     package static let modified =
         "the object has been modified; please apply your changes to the latest version and try again"
 

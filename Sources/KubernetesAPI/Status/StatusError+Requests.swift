@@ -13,7 +13,7 @@ extension StatusError {
     /// The history that was asked for is compacted; the client lists anew.
     package static func expired(_ message: String) -> StatusError { StatusError(.expired, message) }
 
-    /// What was asked for is not served any more.
+    /// 410 Gone: the requested content is no longer served.
     package static func gone(_ message: String) -> StatusError { StatusError(.gone, message) }
 
     /// No resource is served at the path.

@@ -2,7 +2,7 @@ internal import Wire
 
 /// A failed request: what the client gets as a `Status`, and what a client throws that got one.
 package struct StatusError: Error, Hashable, Sendable {
-    /// What the client gets.
+    /// The `Status` sent to the client.
     package var status: MetaV1.Status
 
     /// Wraps what a server answered.

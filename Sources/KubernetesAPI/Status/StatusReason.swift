@@ -1,4 +1,4 @@
-/// Why a request failed, as a `Status` names it.
+/// The `reason` in the `Status` of a failed request.
 package enum StatusReason: String, Hashable, Sendable, CaseIterable {
     case unknown = ""
     case unauthorized = "Unauthorized"

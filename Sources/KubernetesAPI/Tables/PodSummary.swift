@@ -1,7 +1,7 @@
 package import Core
 internal import Wire
 
-/// What a pod's many statuses come to, as `kubectl get pods` shows it.
+/// A summary of a pod's statuses, as `kubectl get pods` shows it.
 package struct PodSummary: Hashable, Sendable {
     /// Running, Pending, CrashLoopBackOff, Init:1/2, Terminating, …
     package private(set) var reason: String
@@ -9,9 +9,9 @@ package struct PodSummary: Hashable, Sendable {
     package private(set) var readyContainers = 0
     /// Containers that run on, sidecars included.
     package private(set) var totalContainers: Int
-    /// How often containers were started again.
+    /// The containers' restart count.
     package private(set) var restarts: Int64 = 0
-    /// When a container last ended before it was restarted.
+    /// The latest termination time of a container that was then restarted.
     package private(set) var lastRestart: MetaV1.Time?
 
     private static let unreachable = "NodeLost"

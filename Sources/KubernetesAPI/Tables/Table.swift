@@ -1,16 +1,16 @@
 package import Core
 package import Wire
 
-/// How objects of one kind are shown as a table (`meta.k8s.io/v1 Table`): what `kubectl get` asks for.
+/// The `meta.k8s.io/v1 Table` form of one kind's objects, which `kubectl get` requests.
 package struct Table: Sendable {
-    /// What each row carries of its object.
+    /// The `includeObject` policy: the part of its object that each row carries.
     package enum Include: String, Hashable, Sendable {
         case none = "None"
         case metadata = "Metadata"
         case object = "Object"
     }
 
-    /// What the cells of a row are.
+    /// The column definitions.
     private let columns: [TableColumn]
     private let custom: CustomKind?
     private let include: Include

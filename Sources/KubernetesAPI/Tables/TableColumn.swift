@@ -6,7 +6,7 @@ package struct TableColumn: Hashable, Sendable {
     package var type: String
     /// `name` where the cells name the objects.
     package var format: String
-    /// What the column shows, for people.
+    /// A human-readable description of the column.
     package var description: String
     /// Above 0: shown by wide output only.
     package var priority: Int64
@@ -20,7 +20,7 @@ package struct TableColumn: Hashable, Sendable {
         self.priority = priority
     }
 
-    /// What kinds without columns of their own show.
+    /// The default columns, for kinds without their own.
     package static let general = [
         TableColumn(name: "Name", type: "string", format: "name", description: Self.nameDescription),
         TableColumn(name: "Created At", type: "date", description: "When the object was created."),

@@ -5,7 +5,7 @@ package import Wire
 package struct TableRow: Hashable, Sendable {
     /// One per column.
     package var cells: [JSONValue]
-    /// What clients colour or hide the row by: pods that ended.
+    /// The row conditions, by which clients colour or hide completed pods.
     package var conditions: [JSONValue]
 
     /// The row of an object at a moment.

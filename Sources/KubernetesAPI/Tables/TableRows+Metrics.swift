@@ -2,7 +2,7 @@ internal import Core
 internal import Wire
 
 extension TableRows {
-    /// What nodes and pods use.
+    /// Registers the rows of node and pod metrics.
     static func addMetrics(_ rows: inout Registration) {
         let columns: [TableColumn] = [.objectName(), .quantity("cpu"), .quantity("memory"), .duration("Window")]
         rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _, _ in

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// Where two messages of one type differ.
+/// The diff of two messages of the same type.
 enum MessageDifference {
     /// The JSON paths of the fields that differ, as deep as they can be told apart.
     static func paths(_ left: Message, _ right: Message, _ path: FieldPath) -> [String] {

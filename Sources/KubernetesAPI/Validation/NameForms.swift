@@ -1,4 +1,4 @@
-/// Which form the names of each kind have.
+/// The name format that each kind requires.
 enum NameForms {
     /// The rule for names of a kind; most are subdomains.
     static func rule(of kind: GroupKind) -> (String) -> [String] {

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the terms that select nodes: for pods, and for volumes.
+/// Validation of node selector terms, for pods and for volumes.
 enum NodeSelectorRules {
     static func errors(_ selector: CoreV1.NodeSelector, _ path: FieldPath) -> [FieldError] {
         let place = path.child("nodeSelectorTerms")

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the metadata of every object.
+/// Validation of every object's `metadata`.
 enum ObjectMetaRules {
     /// The most bytes of all annotations together, keys and values.
     static let annotationBytesMax = 256 * 1024
@@ -105,7 +105,7 @@ enum ObjectMetaRules {
         return [.invalid(path, name, "name is neither a standard finalizer name nor is it fully qualified")]
     }
 
-    /// What a write may not change in the metadata.
+    /// Validates an update of the metadata against forbidden changes.
     static func updateErrors(_ metadata: MetaV1.ObjectMeta, from old: MetaV1.ObjectMeta) -> [FieldError] {
         let path: FieldPath = "metadata"
         var errors: [FieldError] = []

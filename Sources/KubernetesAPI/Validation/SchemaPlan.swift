@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What `SchemaRules` looks at in one message type, found once: most fields have nothing to look at.
+/// The fields that `SchemaRules` checks in one message type, computed once: most need no check.
 struct SchemaPlan: Sendable {
     /// A text, or a list of texts, that must be one of a set of words.
     struct Words: Sendable {

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What the schema alone says of values: required texts and closed sets of words. Every kind is held to it.
+/// Validation from the schema alone: required strings and enums. It applies to every kind.
 enum SchemaRules {
     /// Walks the whole object but its metadata and status, which their own rules look after.
     static func errors(_ object: Message) -> [FieldError] {

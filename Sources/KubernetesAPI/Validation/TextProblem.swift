@@ -1,4 +1,4 @@
-/// Why a text cannot be read, as messages say it.
+/// A parse error, worded for validation messages.
 struct TextProblem: Error {
     var message: String
 }

@@ -2,7 +2,7 @@ package import Wire
 
 /// Says what is wrong with an object, in Kubernetes' words and order. The object has its defaults.
 package enum Validation {
-    /// What is wrong with a new object.
+    /// Validates an object on create.
     package static func create(_ object: Message, _ resource: ResourceDefinition) -> [FieldError] {
         // Reviews and bindings are answered, not kept: they need no name.
         let isStored = resource.storagePrefix != nil
@@ -13,7 +13,7 @@ package enum Validation {
         return Self.withSchemaErrors(errors, object)
     }
 
-    /// What is wrong with a change of an object.
+    /// Validates an object on update.
     /// - Parameter subresource: where the write came through, `status`, `resize`; "" for the object itself.
     package static func update(
         _ object: Message,

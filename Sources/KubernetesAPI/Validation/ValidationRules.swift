@@ -6,18 +6,18 @@ enum ValidationRules {
     typealias PartRule = @Sendable (_ object: Message, _ old: Message, _ subresource: String) -> [FieldError]
     typealias UpdateRule = @Sendable (_ object: Message, _ old: Message) -> [FieldError]
 
-    /// What must hold of every object of the kind, by message type.
+    /// The rules for every object of a kind, by message type.
     static let create = Self.table.create
-    /// What must hold of a new object beside that, by message type.
+    /// The additional rules on create, by message type.
     static let creation = Self.table.creation
-    /// What must hold of a change, by message type.
+    /// The rules on update, by message type.
     static let update = Self.table.update
     /// The kinds of whose changes messages speak before they speak of the object; of most they do after.
     static let changesFirst: Set<MessageSchema> = [
         CoreV1.Service.schema, CoreV1.ConfigMap.schema, CoreV1.Secret.schema, NetworkingV1.IngressClass.schema,
     ]
 
-    /// What must hold of a change through a subresource, by message type.
+    /// The rules for subresource updates, by message type.
     static let part = Self.table.part
     /// The rules of the subresource `status`, by message type.
     static let status = Self.table.status

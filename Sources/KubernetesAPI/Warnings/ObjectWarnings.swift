@@ -1,6 +1,6 @@
 package import Wire
 
-/// What writers of valid objects are told: of fields that are out of use, do nothing, or not what they seem to.
+/// API warnings for valid objects: about fields that are deprecated, have no effect or are misleading.
 package enum ObjectWarnings {
     /// - Parameter old: the object as it was; nil of a new one.
     package static func texts(of object: Message, from old: Message? = nil) -> [String] {
@@ -10,7 +10,7 @@ package enum ObjectWarnings {
         return Self.ofKind(object, old)
     }
 
-    /// What kinds whose names need not be DNS labels use them for, where that takes one.
+    /// The uses of an object's name that need a DNS label, for kinds whose names need not be one.
     private static let nameUsages: [MessageSchema: String] = {
         let workloads = [
             CoreV1.ReplicationController.schema, AppsV1.Deployment.schema, AppsV1.ReplicaSet.schema,

@@ -1,4 +1,4 @@
-/// What is told of ports that several containers of a pod, or one of them twice, say to listen on.
+/// Warnings about duplicate container ports in a pod, across containers or within one.
 enum PodPortWarnings {
     private struct Port: Hashable {
         var number: Int32
@@ -26,7 +26,7 @@ enum PodPortWarnings {
         return warnings
     }
 
-    /// How two definitions of one port get into each other's way; nil where they do not.
+    /// The conflict between two definitions of a port; nil if there is none.
     private static func relation(_ port: CoreV1.ContainerPort, _ other: CoreV1.ContainerPort) -> String? {
         if port.hostIP == other.hostIP, port.hostPort == other.hostPort { return "duplicate" }
         if port.hostPort == 0 || other.hostPort == 0 { return "overlapping" }

@@ -1,4 +1,4 @@
-/// What is told of pods and of templates for them.
+/// Warnings for pods and pod templates.
 enum PodWarnings {
     private static let seccomp = "seccomp.security.alpha.kubernetes.io/pod"
     private static let containerSeccomp = "container.seccomp.security.alpha.kubernetes.io/"

@@ -1,6 +1,6 @@
 internal import Core
 
-/// What makers of services are told.
+/// Warnings for Services.
 enum ServiceWarnings {
     static func texts(_ service: CoreV1.Service) -> [String] {
         let spec = service.spec

@@ -1,10 +1,10 @@
 internal import Wire
 
-/// What is told of files of one volume that get into each other's way: two of one name, or one where a folder must be.
+/// Warnings about overlapping paths in a volume: two files with one name, or a file where a directory must be.
 enum VolumePathWarnings {
     private struct File {
         var path: String
-        /// What it is made from, where a volume has several sources.
+        /// The file's source, if the volume has several.
         var source = ""
 
         var text: String {

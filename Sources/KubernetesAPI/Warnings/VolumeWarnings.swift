@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What is told of volumes and claims.
+/// Warnings for PersistentVolumes and their claims.
 enum VolumeWarnings {
     /// The sources that nothing serves any more: their names in JSON and in messages, and since when.
     private static let retired = [

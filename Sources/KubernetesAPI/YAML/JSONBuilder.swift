@@ -2,7 +2,7 @@ internal import Yams
 
 /// Makes JSON of parsed YAML, counting what aliases unfold to.
 struct JSONBuilder {
-    /// What is to be told of keys that their mapping has already: `line 4: key "a" already set in map`.
+    /// The messages for duplicate mapping keys: `line 4: key "a" already set in map`.
     private(set) var duplicates: [String] = []
     private var values = 0
 

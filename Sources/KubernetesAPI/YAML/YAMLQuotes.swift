@@ -25,8 +25,8 @@ enum YAMLQuotes {
         return "\\\(letter)\(String(repeating: "0", count: width - digits.count))\(digits)"
     }
 
-    /// Whether a character stands for itself. To Go's writer those beyond 16 bits do not, and to a reader some that
-    /// look like any other end a line.
+    /// True if a character needs no escaping. Go's emitter escapes those beyond 16 bits, and parsers take some
+    /// ordinary-looking ones for line breaks.
     static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0x0A, 0x20...0x7E, 0xA0...0x2027, 0x202A...0xFEFE, 0xFF00...0xFFFD: true

@@ -19,7 +19,7 @@ extension YAMLReader {
         }
     }
 
-    /// How Kubernetes' reader wraps the lines about duplicates.
+    /// Wraps duplicate-key messages as Kubernetes' YAML parser does.
     package static func unmarshalErrors(_ lines: [String]) -> String {
         "yaml: unmarshal errors:" + lines.map { "\n  " + $0 }.joined()
     }

@@ -1,4 +1,4 @@
-/// What a scalar of YAML 1.1 means, as Kubernetes' YAML reader has it.
+/// Resolves YAML 1.1 scalars as Kubernetes' YAML parser does.
 enum YAMLScalar {
     static func value(_ text: String, isPlain: Bool, tag: String) throws(YAMLError) -> JSONValue {
         switch tag {

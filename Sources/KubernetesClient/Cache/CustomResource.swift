@@ -4,11 +4,11 @@ internal import Wire
 /// A kind that a definition adds to what the server serves, in the version by which its objects are followed: as
 /// their metadata, for more of them cannot be read here.
 package struct CustomResource: Hashable, Sendable {
-    /// What is asked for.
+    /// The group, version and resource to request.
     package let resource: GroupVersionResource
     /// The name of the kind in any version.
     package let groupKind: GroupKind
-    /// Whether its objects live in namespaces.
+    /// True if the resource is namespaced.
     package let isNamespaced: Bool
 
     /// Nil while nothing is served by the definition.

@@ -1,8 +1,8 @@
 package import KubernetesAPI
 
-/// What one informer watches: a resource, wholly or in part.
+/// The scope of one informer: all of a resource, or a subset.
 package struct InformerScope: Hashable, Sendable {
-    /// What is watched.
+    /// The watched resource.
     package var resource: GroupVersionResource
     /// Nil for all namespaces.
     package var namespace: String?

@@ -1,7 +1,7 @@
 package import KubernetesAPI
 package import Wire
 
-/// What became of one object in a store.
+/// A change to one object in a store.
 package struct ObjectChange: Hashable, Sendable {
     /// The object as it was; nil when it is new.
     package var old: Message?

@@ -16,7 +16,7 @@ package struct ObjectStore: Sendable {
         for index in indexes { self.add(index) }
     }
 
-    /// How many objects there are.
+    /// The number of objects.
     package var count: Int { self.objects.count }
 
     /// The names of all objects, in order.
@@ -33,7 +33,7 @@ package struct ObjectStore: Sendable {
         (self.places[index]?[value]?.keys ?? []).sorted()
     }
 
-    /// How many objects an index finds.
+    /// The number of objects with this index value.
     package func count(by index: String, _ value: String) -> Int { self.places[index]?[value]?.count ?? 0 }
 
     /// The objects that an index finds, in the order of their names.

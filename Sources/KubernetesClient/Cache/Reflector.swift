@@ -7,7 +7,7 @@ package import Wire
 /// Transitions: listing → watching → (the watch ends) watching again → (410: history is gone) listing. Every failure is
 /// followed by a pause, the longer the more of them come in a row.
 package struct Reflector: Sendable {
-    /// What is to be done now.
+    /// The reflector's next action.
     package enum Step: Hashable, Sendable {
         /// List the collection, then call `listed` or `failed`.
         case list
@@ -17,7 +17,7 @@ package struct Reflector: Sendable {
         case pause(until: Instant)
     }
 
-    /// What is to be done to the copy.
+    /// An update to apply to the cache.
     package enum Update: Hashable, Sendable {
         case upsert(Message)
         case remove(Message)
@@ -45,7 +45,7 @@ package struct Reflector: Sendable {
         self.random = SeededGenerator(seed: seed)
     }
 
-    /// What to do now.
+    /// Returns the next action.
     package mutating func next(now: Instant) -> Step {
         if let until = self.pausedUntil {
             if now < until { return .pause(until: until) }

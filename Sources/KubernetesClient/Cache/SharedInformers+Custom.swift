@@ -3,11 +3,11 @@ internal import Synchronization
 internal import Wire
 
 extension SharedInformers {
-    /// What becomes of custom resources.
+    /// The informer state for custom resources.
     struct Custom {
         var indexes: [ObjectIndex] = []
         var handlers: [CustomHandler] = []
-        /// What is watched, each with a number of its own, so that what comes again is known to be another.
+        /// The watched scopes, each with a unique number, so that a recreated one is recognized as new.
         var scopes: [InformerScope: UInt64] = [:]
         var lastNumber: UInt64 = 0
     }

@@ -4,9 +4,9 @@ package import NIOCore
 
 /// One request to an API server, not yet a path and headers, so that a fake can answer it without parsing any.
 package struct APIRequest: Sendable {
-    /// What is to be done.
+    /// The API verb.
     package var verb: APIVerb
-    /// What it is to be done to.
+    /// The target resource.
     package var resource: GroupVersionResource
     /// Nil for resources without one, and for a list or watch over all namespaces.
     package var namespace: String?

@@ -11,12 +11,12 @@ package protocol APITransport: Sendable {
 }
 
 extension APITransport {
-    /// What is no HTTP does not leave it.
+    /// Throws by default: only an HTTP transport can upgrade.
     package func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection {
         throw ClientError(.cannotUpgrade, "upgrade \(request.path)")
     }
 
-    /// What has no connections has nothing to let go of.
+    /// Does nothing by default, for transports without connections.
     package func shutdown() async {}
 }
 
@@ -26,7 +26,7 @@ package struct APIResponse: Sendable {
     package var status: Int
     /// The media type of the body.
     package var contentType: String
-    /// What the server wants people to know of the request.
+    /// The server's warnings about the request.
     package var warnings: [String]
     /// The body; may be read once.
     package var body: APIBody

@@ -1,4 +1,4 @@
-/// What a request wants done.
+/// The verb of an API request.
 package enum APIVerb: Hashable, Sendable {
     case get, list, watch, create, update, delete, deleteCollection
     case patch(PatchType)

@@ -1,9 +1,9 @@
 package import Identity
 package import Transport
 
-/// Where an API server is, whom to trust there, and who one is.
+/// The address of an API server, the CAs to trust and the client's credentials.
 package struct ClientConfiguration: Sendable {
-    /// Where the server listens.
+    /// The server's address.
     package var endpoint: HTTPEndpoint
     /// Nil for plaintext.
     package var tls: TLSClientConfiguration?
@@ -11,9 +11,9 @@ package struct ClientConfiguration: Sendable {
     package var token: String?
     /// The file that the token is from; it is read anew while the client lives.
     package var tokenPath: String?
-    /// What stands before `/api`, for servers behind another; empty or beginning with a slash.
+    /// The path prefix before `/api`, for servers behind a proxy; empty or beginning with a slash.
     package var pathPrefix = ""
-    /// Who the requests come from, in logs and managed fields.
+    /// The `User-Agent`, which identifies the client in logs and managed fields.
     package var userAgent: String
     /// The namespace to use when none is given.
     package var namespace = "default"
@@ -37,7 +37,7 @@ package struct ClientConfiguration: Sendable {
         return configuration
     }
 
-    /// What a kubeconfig's context says.
+    /// Creates the configuration from a kubeconfig context.
     package init(_ connection: Kubeconfig.Connection, userAgent: String) throws(ClientError) {
         let server = try ServerURL(connection.server)
         var tls: TLSClientConfiguration?

@@ -1,4 +1,4 @@
-/// Why a client could not ask, or could not read the answer. Answers that say no are `StatusError`s.
+/// A failure to send a request or to read its response. Error responses are `StatusError`s.
 package struct ClientError: Error, Sendable {
     /// The kinds of failure.
     package enum Code: String, Sendable, CaseIterable {
@@ -14,7 +14,7 @@ package struct ClientError: Error, Sendable {
 
     /// The kind.
     package var code: Code
-    /// What was attempted on what.
+    /// The failed operation and its target.
     package var message: String
     /// The error below, if any.
     package var cause: (any Error)?

@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// How an object is to be deleted.
+/// The options of a delete request.
 package struct DeleteOptions: Hashable, Sendable {
-    /// What happens to the objects that it owns.
+    /// The propagation policy for the object's dependents.
     package enum Propagation: String, Hashable, Sendable, CaseIterable {
         case orphan = "Orphan"
         case background = "Background"

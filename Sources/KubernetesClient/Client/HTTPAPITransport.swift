@@ -6,7 +6,7 @@ internal import Transport
 
 /// Carries requests over HTTP/2, in protobuf; what leaves HTTP, over connections of HTTP/1.1.
 package struct HTTPAPITransport: APITransport {
-    /// How long any request may take that is not long-running.
+    /// The timeout for requests that are not long-running.
     private static let requestTimeout = Duration.seconds(60)
 
     /// Of custom resources, which have no protobuf, the metadata is taken: of an object, or of a list.
@@ -118,7 +118,7 @@ package struct HTTPAPITransport: APITransport {
         return UpgradedConnection(socket: socket, subprotocol: chosen)
     }
 
-    /// What a server said that stays with HTTP: a `Status`, or what a kubelet or a runtime behind it has to say.
+    /// The error for a refused upgrade: a `Status`, or the message of a kubelet or runtime behind the server.
     private static func refusal(_ response: HTTPClientResponse) async throws -> any Error {
         let body = try await response.body.collect(upTo: 1 << 20)
         let bytes = Array(body.readableBytesView)

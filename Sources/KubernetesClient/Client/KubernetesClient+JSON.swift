@@ -5,7 +5,7 @@ internal import NIOCore
 extension KubernetesClient {
     private static let json = "application/json"
 
-    /// What the server answers with.
+    /// Sends the request and returns the JSON response.
     package func json(_ request: APIRequest) async throws -> JSONValue {
         let response = try await self.transport.send(Self.speakingJSON(request))
         let bytes = try await ResponseReader.bytes(response)

@@ -7,7 +7,7 @@ package import Wire
 ///
 /// Every call throws `StatusError` when the server says no, `TransportError` when it is not to be reached.
 package struct KubernetesClient: Sendable {
-    /// What carries the requests.
+    /// The transport that sends the requests.
     package let transport: any APITransport
 
     /// A client on any transport.

@@ -1,4 +1,4 @@
-/// Which objects a list, watch or collection request is about.
+/// The options that select the objects of a list, watch or collection request.
 package struct ListOptions: Hashable, Sendable {
     /// Only objects with labels that match; empty: all.
     package var labelSelector = ""

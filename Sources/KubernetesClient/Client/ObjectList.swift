@@ -4,9 +4,9 @@ package struct ObjectList<Object: Sendable>: Sendable {
     package var items: [Object]
     /// The state of the world that the list shows: where a watch goes on from.
     package var resourceVersion: String
-    /// What asks for the next page; empty at the end.
+    /// The `continue` token for the next page; empty on the last.
     package var continueToken: String
-    /// How many follow on later pages, where the server says so.
+    /// The number of items on later pages, if the server reports it.
     package var remainingItemCount: Int64?
 
     /// Describes a list.

@@ -1,4 +1,4 @@
-/// How the bytes of a patch are meant: its media type.
+/// The patch format, identified by its media type.
 package enum PatchType: String, Hashable, Sendable, CaseIterable {
     case json = "application/json-patch+json"
     case merge = "application/merge-patch+json"

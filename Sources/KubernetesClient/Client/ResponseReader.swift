@@ -37,7 +37,7 @@ enum ResponseReader {
         return try Message(schema, protobuf: envelope.raw)
     }
 
-    /// What a server said that did not do what was asked.
+    /// Decodes the error from an unsuccessful response.
     static func refusal(_ response: APIResponse, _ bytes: [UInt8]) -> any Error {
         if bytes.starts(with: ObjectEnvelope.prefix), let envelope = try? ObjectEnvelope(bytes),
             envelope.kind == "Status", let status = try? MetaV1.Status(protobuf: envelope.raw)

@@ -1,7 +1,7 @@
 package import KubernetesAPI
 internal import Wire
 
-/// What callers want to know of a refusal.
+/// Predicates with which callers classify an API error.
 extension StatusError {
     /// The object does not exist.
     package var isNotFound: Bool { self.reason == .notFound }

@@ -2,9 +2,9 @@ package import Transport
 
 /// A connection that has left HTTP for WebSocket.
 package struct UpgradedConnection: Sendable {
-    /// What is left of it.
+    /// The WebSocket that the connection was upgraded to.
     package var socket: WebSocketConnection
-    /// What the server has chosen to speak.
+    /// The subprotocol that the server selected.
     package var subprotocol: String
 
     package init(socket: WebSocketConnection, subprotocol: String) {

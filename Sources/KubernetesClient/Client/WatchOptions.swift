@@ -1,4 +1,4 @@
-/// What a watch reports and for how long.
+/// The options of a watch request: its scope and duration.
 package struct WatchOptions: Hashable, Sendable {
     /// Only objects with labels that match; empty: all.
     package var labelSelector = ""
@@ -6,7 +6,7 @@ package struct WatchOptions: Hashable, Sendable {
     package var fieldSelector = ""
     /// Changes after this one; empty: all that exists first.
     package var resourceVersion = ""
-    /// When the server ends the watch of itself.
+    /// The timeout after which the server closes the watch.
     package var timeoutSeconds: Int?
     /// The server may tell from time to time how far the watch has come.
     package var allowsBookmarks = true

@@ -1,4 +1,4 @@
-/// How a create, update or patch is to be done.
+/// The options of a create, update or patch request.
 package struct WriteOptions: Hashable, Sendable {
     /// Only check it.
     package var isDryRun = false

@@ -8,14 +8,14 @@ internal import Wire
 /// this process has not seen it change for as long as the lease lasts. `now` is always the steady clock's time, and
 /// `wall` what others read.
 package struct LeaderElection: Sendable {
-    /// How long a lease holds without being renewed.
+    /// The time for which a lease stays valid without renewal.
     package static let leaseDuration = Duration.seconds(15)
-    /// How long a leader keeps trying to renew before it steps down.
+    /// The time for which a leader retries renewal before it steps down.
     package static let renewDeadline = Duration.seconds(10)
     /// The pause between attempts.
     package static let retryPeriod = Duration.seconds(2)
 
-    /// What to do with the lease that was read.
+    /// The action to take on the Lease that was read.
     package enum Decision: Hashable, Sendable {
         /// Write this lease; when that succeeds, `renewed`.
         case write(CoordinationV1.Lease)

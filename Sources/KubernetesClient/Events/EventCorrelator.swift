@@ -8,7 +8,7 @@ package struct EventCorrelator: Sendable {
     /// Events remembered.
     package static let entriesMax = 4096
 
-    /// What makes two happenings the same.
+    /// The key by which events are deduplicated.
     private struct Identity: Hashable {
         var object: CoreV1.ObjectReference
         var type: EventType
@@ -16,7 +16,7 @@ package struct EventCorrelator: Sendable {
         var message: String
     }
 
-    /// What of an event its identity does not tell: thousands are remembered.
+    /// The part of an event that is not in its key, as thousands are cached.
     private struct Entry {
         var name: String
         /// Of the object when it happened first.

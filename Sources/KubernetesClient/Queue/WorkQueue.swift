@@ -1,6 +1,7 @@
 package import Core
 
-/// Which keys are to be worked on, and when. A pure machine: the runner asks it for keys and tells it how they went.
+/// A work queue of keys and their due times. A pure state machine: the runner takes keys from it and reports their
+/// results.
 ///
 /// A key is in the queue at most once however often it is added, and is never worked on twice at a time: added while it
 /// is being worked on, it comes again after that. Failures come again after 5 ms, 10 ms, … up to 1000 s.
@@ -13,7 +14,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The longest wait.
     package static var maxDelay: Duration { .seconds(1000) }
 
-    /// What the queue can give now.
+    /// The result of polling the queue.
     package enum Next: Hashable, Sendable {
         /// Work on this key, then call `finish`.
         case key(Key)

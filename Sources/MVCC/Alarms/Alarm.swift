@@ -1,6 +1,6 @@
 /// Something wrong with a member that all members are to know of: replicated state, until somebody says it is over.
 package struct Alarm: Hashable, Comparable, Sendable {
-    /// What is wrong; the numbers are etcd's.
+    /// The alarm type; the raw values are etcd's.
     package enum Kind: UInt8, CaseIterable, Sendable {
         /// The member's state is as large as it may be.
         case noSpace = 1
@@ -16,7 +16,7 @@ package struct Alarm: Hashable, Comparable, Sendable {
         }
     }
 
-    /// What is wrong.
+    /// The alarm type.
     package var kind: Kind
     /// The member with which it is.
     package var member: UInt64

@@ -8,10 +8,10 @@ package struct AlarmBook: Hashable, Sendable {
     /// All of them, in order.
     package var all: [Alarm] { self.alarms.sorted() }
 
-    /// Whether the alarm is raised.
+    /// True if the alarm is active.
     package func contains(_ alarm: Alarm) -> Bool { self.alarms.contains(alarm) }
 
-    /// Whether any member has an alarm of the kind.
+    /// True if any member has an alarm of this type.
     package func contains(_ kind: Alarm.Kind) -> Bool { self.alarms.contains { $0.kind == kind } }
 
     /// Changes the book; returns the alarms that it named, in order: those raised now or before, or those that ended.
@@ -29,8 +29,8 @@ package struct AlarmBook: Hashable, Sendable {
         return ended.sorted()
     }
 
-    /// Why the command may not be applied, if so. etcd's rules: without space nothing is added to the state, and of a
-    /// corrupt cluster nothing is changed at all.
+    /// The error if an alarm blocks the command. As in etcd, NOSPACE blocks additions to the state and CORRUPT blocks
+    /// all changes.
     package func refusal(of command: Command) -> MVCCError? {
         guard !self.alarms.isEmpty else { return nil }
         if self.contains(.corrupt), command.concernsKeyspace {

@@ -1,6 +1,6 @@
 /// Raises an alarm, or says that some are over.
 package struct AlarmChange: Hashable, Sendable {
-    /// Whether it raises.
+    /// True to activate the alarm, false to clear it.
     package var isActivation: Bool
     /// Of which member; 0: of all that have one.
     package var member: UInt64

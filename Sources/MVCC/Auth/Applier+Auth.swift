@@ -19,8 +19,8 @@ extension Applier {
         return .authenticated(user: stamp.user, token: token)
     }
 
-    /// Whether a command is one that somebody must be named for: the member that took it did not know yet that
-    /// authentication is enabled.
+    /// True if a command needs a user but has none: the member that accepted it did not know yet that authentication is
+    /// enabled.
     func isNobodys(_ command: Command) -> Bool {
         guard self.auth.isEnabled else { return false }
         switch command {
@@ -30,7 +30,7 @@ extension Applier {
         }
     }
 
-    /// Why a command is not done on somebody's behalf; nil if it is.
+    /// The authorization error for a user's command; nil if it is permitted.
     func refusal(of command: Command, by stamp: AuthStamp) -> AuthRefusal? {
         if stamp == .own { return nil }
         do {

@@ -1,15 +1,15 @@
 /// Users, roles and whether they matter: replicated state, changed only by applying commands.
 package struct AuthBook: Sendable {
-    /// Whether requests need a user.
+    /// True if authentication is enabled, so that requests need a user.
     package private(set) var isEnabled: Bool
     /// Goes up with every change of users and roles.
     package private(set) var revision: UInt64
     private var users: [String: AuthUser]
     private var roles: [String: AuthRole]
-    /// What each user may read and write, made from the roles.
+    /// Each user's readable and writable key ranges, derived from the roles.
     private var covers: [String: (read: RangeCover, write: RangeCover)] = [:]
 
-    /// What is stored; by default what a new store starts with.
+    /// Creates the auth state from stored values; the defaults are those of a new store.
     package init(
         isEnabled: Bool = false,
         revision: UInt64 = 1,
@@ -157,12 +157,12 @@ package struct AuthBook: Sendable {
 
     // MARK: Permissions
 
-    /// Whether the user's roles allow to read all keys of the range.
+    /// True if the user's roles grant read permission on the whole range.
     func mayRead(_ range: KeyRange, _ user: String) -> Bool {
         self.users[user]?.isRoot == true || self.covers[user]?.read.covers(range) == true
     }
 
-    /// Whether the user's roles allow to write all keys of the range.
+    /// True if the user's roles grant write permission on the whole range.
     func mayWrite(_ range: KeyRange, _ user: String) -> Bool {
         self.users[user]?.isRoot == true || self.covers[user]?.write.covers(range) == true
     }

@@ -1,17 +1,17 @@
-/// What a role may do with a range of keys.
+/// A role's permission on a key range.
 package struct AuthPermission: Hashable, Sendable {
-    /// What is allowed; the raw values are etcd's.
+    /// The permission type; the raw values are etcd's.
     package enum Kind: UInt8, Sendable, CaseIterable {
         case read = 0
         case write = 1
         case readWrite = 2
     }
 
-    /// What is allowed.
+    /// The permission type.
     package var kind: Kind
     /// The first key.
     package var key: [UInt8]
-    /// Where the range ends, in etcd's way: nothing is the one key, one zero byte is everything from it on.
+    /// The `range_end`, as in etcd: empty means the single key, one zero byte all keys from it on.
     package var rangeEnd: [UInt8]
 
     /// A permission on the range that etcd's pair means.

@@ -1,7 +1,7 @@
-/// What is to be stored after a change of users and roles; nil: it is gone.
+/// A record to persist after a change to users or roles; nil means deleted.
 package enum AuthRecord: Hashable, Sendable {
     case user(String, AuthUser?)
     case role(String, AuthRole?)
-    /// Whether authentication is enabled, and the revision of users and roles.
+    /// The auth-enabled flag and the auth revision.
     case settings(isEnabled: Bool, revision: UInt64)
 }

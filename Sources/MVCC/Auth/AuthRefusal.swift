@@ -1,4 +1,4 @@
-/// Why users and roles are not changed, or why somebody may not do something.
+/// An auth error: a rejected change to users or roles, or denied access.
 package enum AuthRefusal: String, Error, Sendable, CaseIterable {
     case authenticationFailed
     case invalidManagement

@@ -2,7 +2,7 @@
 package struct AuthRole: Hashable, Sendable {
     /// The name.
     package var name: String
-    /// What it may do, in the order of the ranges' first keys.
+    /// The role's permissions, sorted by start key.
     package var permissions: [AuthPermission] = []
 
     /// A role that may do nothing.

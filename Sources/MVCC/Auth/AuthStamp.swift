@@ -5,7 +5,7 @@ package struct AuthStamp: Hashable, Sendable {
     /// The revision of users and roles by which the user was recognized.
     package var revision: UInt64
 
-    /// What a member does by itself, or for the process it is in: nobody is asked.
+    /// The identity for a member's internal and in-process requests, which skip authorization.
     package static let own = AuthStamp(user: "", revision: .max)
 
     /// A user as of a revision.

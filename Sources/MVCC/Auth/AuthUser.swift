@@ -2,16 +2,16 @@
 package struct AuthUser: Hashable, Sendable {
     /// The name.
     package var name: String
-    /// What bcrypt made of the password; nothing for who has none.
+    /// The bcrypt hash of the password; empty for a user without one.
     package var passwordHash: [UInt8]
     /// The roles granted, in order.
     package var roles: [String] = []
-    /// Whether there is no password, so that only a client's certificate proves who it is.
+    /// True if the user has no password and can authenticate only by client certificate.
     package var hasNoPassword: Bool
 
     /// The name of the user, and of the role, that may do everything.
     package static let root = "root"
-    /// How long the names of users and roles may be: they are keys of the trees in which they are stored.
+    /// The maximum length of user and role names, which are keys in the trees that store them.
     package static let nameBytesMax = 500
 
     /// A user without roles.
@@ -21,6 +21,6 @@ package struct AuthUser: Hashable, Sendable {
         self.hasNoPassword = hasNoPassword
     }
 
-    /// Whether the user may do everything.
+    /// True if the user has the root role, which permits everything.
     package var isRoot: Bool { self.roles.contains(Self.root) }
 }

@@ -36,7 +36,7 @@ struct RangeCover: Hashable, Sendable {
         }
     }
 
-    /// Whether every key of the range is covered. An empty range is, if it begins within what is covered.
+    /// True if every key of the range is covered. An empty range is covered if its start is.
     func covers(_ range: KeyRange) -> Bool {
         let wanted = Stretch(range)
         // The last stretch that does not begin behind the start.
@@ -48,7 +48,7 @@ struct RangeCover: Hashable, Sendable {
         return Self.reaches(end, wantedEnd)
     }
 
-    /// Whether what ends at `end` reaches up to `key`.
+    /// True if an interval that ends at `end` reaches up to `key`.
     private static func reaches(_ end: [UInt8]?, _ key: [UInt8]) -> Bool {
         end.map { !$0.lexicographicallyPrecedes(key) } ?? true
     }

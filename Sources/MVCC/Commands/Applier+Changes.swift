@@ -55,7 +55,7 @@ extension Applier {
         return .delete(count: Int64(found.count), previous: previous, revision: self.revision)
     }
 
-    /// What a change takes the place of, for those who are to be told; nil if it is damaged.
+    /// The previous key-value that a change replaces, for responses and watchers; nil if it is damaged.
     private mutating func tellable(_ head: KeyHead, isAskedFor: Bool) throws(MVCCError) -> KeyValue? {
         do throws(MVCCError) {
             return try self.space.load(head.modified)

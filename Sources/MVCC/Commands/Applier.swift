@@ -9,22 +9,22 @@ package struct Applier<Space: KeyspaceWriter> {
     package var auth: AuthBook
     /// The alarms as they are after what was applied.
     package private(set) var alarms: AlarmBook
-    /// How many keys were written.
+    /// The number of keys written.
     package internal(set) var putCount = 0
-    /// How many keys were deleted.
+    /// The number of keys deleted.
     package internal(set) var deleteCount = 0
-    /// Whether somebody watches: without watchers changes are only counted, and what was before them is not looked at.
+    /// True if there are watchers. Without them changes are only counted, and previous values are not read.
     let keepsChanges: Bool
     /// The changes since they were last taken, one list a revision.
     private var changes: [[ChangeEvent]] = []
     /// The changes of the transaction under way, if they are kept.
     var current: [ChangeEvent] = []
-    /// How many changes the transaction under way has made.
+    /// The number of changes in the current transaction.
     var currentCount: Int32 = 0
-    /// Why the command under way can not be answered in full, though it is done: something that was only to be told is
-    /// damaged. On other members it may be whole, and their state must be the same.
+    /// The error that prevents a full response to the current command, which is applied anyway: data needed only for
+    /// reporting is damaged. It may be intact on other members, and their state must be the same.
     var untold: MVCCError?
-    /// Whether watchers can not be told all of the changes, for the same reason.
+    /// True if some watch events cannot be delivered, for the same reason.
     package internal(set) var hidesChanges = false
 
     /// An applier on top of a keyspace and the leases that belong to it.

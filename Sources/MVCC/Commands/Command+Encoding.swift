@@ -17,7 +17,7 @@ extension Command {
         case authorized = 50
     }
 
-    /// How deep transactions may nest.
+    /// The maximum nesting depth of transactions.
     static let depthMax = 100
 
     /// The stored form.
@@ -80,7 +80,7 @@ extension Command {
         return writer.bytes
     }
 
-    /// How many bytes the stored form has, about; only large ones are worth knowing.
+    /// The approximate encoded size in bytes; only large sizes matter.
     private var encodedBytes: Int {
         if case .put(let operation) = self { operation.key.count + operation.value.count + 32 } else { 64 }
     }

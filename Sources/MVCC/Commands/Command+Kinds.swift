@@ -1,5 +1,5 @@
 extension Command {
-    /// Whether it may make the state larger; deletions and compactions are the way out of a full store.
+    /// True if the command may grow the state; deletions and compactions are the way out of a full store.
     package var addsData: Bool {
         switch self {
         case .put, .grantLease: true
@@ -11,7 +11,7 @@ extension Command {
         }
     }
 
-    /// Whether it is about what clients store, rather than about the cluster.
+    /// True if the command concerns client data rather than the cluster.
     package var concernsKeyspace: Bool {
         switch self {
         case .put, .delete, .transaction, .compact, .grantLease, .revokeLease: true

@@ -1,4 +1,4 @@
-/// What goes through the log: every change of the replicated state is one of these.
+/// A command in the Raft log: every change to the replicated state is one of these.
 package enum Command: Hashable, Sendable {
     case put(PutOperation)
     case delete(DeleteOperation)
@@ -7,9 +7,9 @@ package enum Command: Hashable, Sendable {
     case compact(Int64)
     case grantLease(id: Int64, timeToLive: Int64)
     case revokeLease(id: Int64)
-    /// What is left of leases' time, so that it survives a change of leader.
+    /// Checkpoints the remaining TTLs of leases, so that they survive a leader change.
     case checkpointLeases([LeaseCheckpoint])
-    /// What a member says of itself: its record, opaque here.
+    /// Publishes a member's own record, which is opaque here.
     case setMember(id: UInt64, record: [UInt8])
     case alarm(AlarmChange)
     /// The version that the cluster is on its way down to; nil: to none.

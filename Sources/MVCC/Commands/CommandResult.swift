@@ -1,4 +1,4 @@
-/// What applying a command resulted in, on every member the same.
+/// The result of applying a command, identical on every member.
 package enum CommandResult: Sendable {
     case operation(OperationResult)
     case compacted(Int64)

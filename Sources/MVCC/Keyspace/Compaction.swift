@@ -3,7 +3,7 @@
 /// Every record names its key's record before it, so the records between two compactions name all that has become
 /// garbage: for a change at or below the compact revision, the change before it; for a deletion, the deletion itself.
 package struct Compaction: Hashable, Sendable {
-    /// Where to go on.
+    /// The revision at which compaction resumes.
     package private(set) var position: Revision
     /// Up to which revision.
     package let target: Int64

@@ -1,17 +1,17 @@
 internal import Core
 
-/// How many keys exist, block by block, so that a range is counted without a visit to each of its keys.
+/// Live key counts per block, so that a range is counted without a scan of its keys.
 ///
 /// The stored heads, in the order of their keys, are cut into blocks of neighbours. A block knows with which key it
 /// begins, how many heads it has and how many of these are no tombstones. A count adds up the blocks that lie within
 /// the range and visits only those at its two ends. A value: whoever reads a view counts by the blocks of that view.
 package struct KeyCounts: Sendable {
-    /// How many heads a new block has.
+    /// The number of heads in a new block.
     static let blockHeads: Int32 = 128
     /// With more heads than these a block is cut.
     static let blockHeadsMax: Int32 = 256
 
-    /// Where each block begins; the first begins before all keys, each other one with a key.
+    /// The start key of each block; the first block starts before all keys.
     private var starts: [[UInt8]] = [[]]
     private var heads: [Int32] = [0]
     private var live: [Int32] = [0]
@@ -34,7 +34,7 @@ package struct KeyCounts: Sendable {
         }
     }
 
-    /// How many blocks there are.
+    /// The number of blocks.
     package var blockCount: Int { self.starts.count }
 
     // MARK: Changes
@@ -91,7 +91,7 @@ package struct KeyCounts: Sendable {
 
     // MARK: Counting
 
-    /// How many keys of the range exist in `space`, of which these are the counts.
+    /// The number of live keys of the range in `space`, which these counts must describe.
     package func count(_ range: KeyRange, in space: some KeyspaceReader) throws(MVCCError) -> Int64 {
         guard !range.isEmpty else { return 0 }
         if case .single = range.end { return try Self.visit(range, in: space) }

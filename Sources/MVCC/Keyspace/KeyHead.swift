@@ -1,10 +1,10 @@
-/// What the index of keys knows about a key: where its newest record is, and what requests ask for without its value.
+/// A key's index entry: the location of its newest record, and the metadata for requests that need no value.
 package struct KeyHead: Hashable, Sendable {
     /// The revision of its last change.
     package var modified: Revision
     /// The revision of its last creation.
     package var createRevision: Int64
-    /// How often it was written since its creation; 0 when it is deleted.
+    /// The key's version: the number of writes since its creation; 0 if it is deleted.
     package var version: Int64
     /// The lease it is attached to, or 0.
     package var lease: Int64
@@ -17,10 +17,10 @@ package struct KeyHead: Hashable, Sendable {
         self.lease = lease
     }
 
-    /// Whether the key is deleted and only remembered for readers of older revisions.
+    /// True for a tombstone: a deleted key, kept only for reads at older revisions.
     package var isTombstone: Bool { self.version == 0 }
 
-    /// How many bytes the stored form has.
+    /// The encoded size in bytes.
     package static let encodedSize = 36
 
     /// The stored form: modified (main 8, sub 4), createRevision 8, version 8, lease 8 bytes, all big-endian.

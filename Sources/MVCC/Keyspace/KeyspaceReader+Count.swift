@@ -1,5 +1,5 @@
 extension KeyspaceReader {
-    /// How many keys of the range exist at a revision that is known to be readable.
+    /// The number of keys in the range at a revision that is known to be readable.
     ///
     /// The newest revision is counted by the blocks of `counts`. An older one differs from it by the keys that were
     /// changed since, as long as these are not too many to look at.
@@ -17,8 +17,8 @@ extension KeyspaceReader {
         return count
     }
 
-    /// How many more keys of the range existed at `revision` than do now; nil when more than `recordsMax` records came
-    /// after it, or one that is damaged.
+    /// The range's key count at `revision` minus its current count; nil if more than `recordsMax` records, or a damaged
+    /// one, follow that revision.
     private func lostKeys(
         in range: KeyRange,
         since revision: Int64,

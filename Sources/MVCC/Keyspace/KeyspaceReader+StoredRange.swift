@@ -1,5 +1,5 @@
 extension RangeQuery {
-    /// Whether the answer is made of the values as they are stored, in the order in which they are stored.
+    /// True if the response consists of the stored values, unchanged and in storage order.
     package var isPlain: Bool { self.effectiveOrder == .none && !self.hasFilter && !self.keysOnly }
 }
 

@@ -34,7 +34,7 @@ struct RecordWriter: ~Copyable {
         self.position += bytes.count
     }
 
-    /// How many bytes a varint takes.
+    /// The size of a varint in bytes.
     static func size(ofVarint number: UInt64) -> Int {
         (UInt64.bitWidth - (number | 1).leadingZeroBitCount + 6) / 7
     }

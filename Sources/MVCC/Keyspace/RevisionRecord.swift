@@ -11,7 +11,7 @@
 package struct RevisionRecord: Hashable, Sendable {
     /// The same key's change before this one, if there was any.
     package var previous: Revision?
-    /// Whether the change deleted the key.
+    /// True for a tombstone: the change deleted the key.
     package var isTombstone: Bool
     /// The key after the change.
     package var keyValue: KeyValue
@@ -23,10 +23,10 @@ package struct RevisionRecord: Hashable, Sendable {
         self.keyValue = keyValue
     }
 
-    /// Where the protobuf form of the key and value begins.
+    /// The header size, which is the offset of the protobuf-encoded key-value.
     package static let headerSize = 16
 
-    /// How many bytes the stored form has.
+    /// The encoded size in bytes.
     package var encodedCount: Int { Self.headerSize + self.keyValue.encodedCount }
 
     /// Writes the stored form into memory of just its size.
@@ -56,11 +56,11 @@ package struct RevisionRecord: Hashable, Sendable {
         self.init(previous: header.previous, isTombstone: header.isTombstone, keyValue: keyValue)
     }
 
-    /// What can be known of a record without decoding key and value.
+    /// A record's header, readable without decoding key and value.
     package struct Header: Hashable, Sendable {
         /// The same key's change before this one, if there was any.
         package var previous: Revision?
-        /// Whether the change deleted the key.
+        /// True for a tombstone: the change deleted the key.
         package var isTombstone: Bool
 
         /// Reads the beginning of a stored record.

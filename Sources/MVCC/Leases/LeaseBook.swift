@@ -14,7 +14,7 @@ package struct LeaseBook: Sendable {
     /// The identifiers of all leases, ascending.
     package var ids: [Int64] { self.leases.keys.sorted() }
 
-    /// Whether the lease is granted.
+    /// True if the lease exists.
     package func contains(_ id: Int64) -> Bool { self.leases[id] != nil }
 
     /// The time to live that was granted, in seconds; nil if there is no such lease.

@@ -1,4 +1,4 @@
-/// How much of a lease's time was left when its leader said so, for a leader after it to go on from.
+/// A lease's remaining TTL as recorded by the leader, for a later leader to resume from.
 package struct LeaseCheckpoint: Hashable, Sendable {
     /// The lease.
     package var id: Int64

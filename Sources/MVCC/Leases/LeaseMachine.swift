@@ -6,7 +6,7 @@ internal import HeapModule
 /// Time is a duration since some fixed moment that never runs backwards. Transitions: started → (renewed)* →
 /// lapsed, then revoked through the log → stopped.
 package struct LeaseMachine: Sendable {
-    /// What a renewal did.
+    /// The result of a lease renewal.
     package struct Renewal: Hashable, Sendable {
         /// Seconds from now until the lease lapses.
         package var timeToLive: Int64
@@ -37,7 +37,7 @@ package struct LeaseMachine: Sendable {
     private struct Running: Sendable {
         var deadline: Duration
         var timeToLive: Int64
-        /// When a checkpoint is due; nil for a lease that lapses before.
+        /// The time of the next checkpoint; nil if the lease expires first.
         var checkpointAt: Duration?
         /// The newest checkpoint that says that less than all of its time is left, known to all or on its way.
         var checkpoint: CheckpointNumber?
@@ -86,7 +86,7 @@ package struct LeaseMachine: Sendable {
         self.running[id].map { max(0, ($0.deadline - now).components.seconds) }
     }
 
-    /// When to ask `takeLapsed` or `takeCheckpoints` next.
+    /// The next deadline for calling `takeLapsed` or `takeCheckpoints`.
     package var nextDeadline: Duration? {
         switch (self.alarms.min?.deadline, self.checkpointAlarms.min?.deadline) {
         case (let lapse?, let checkpoint?): min(lapse, checkpoint)

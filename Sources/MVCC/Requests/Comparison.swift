@@ -1,6 +1,6 @@
 /// One condition of a transaction: holds when it holds for every key in its range.
 package struct Comparison: Hashable, Sendable {
-    /// How the two sides are to relate. The numbers are etcd's.
+    /// The comparison operator. The raw values are etcd's.
     package enum Relation: Int32, Sendable {
         case equal = 0
         case greater = 1
@@ -8,7 +8,7 @@ package struct Comparison: Hashable, Sendable {
         case notEqual = 3
     }
 
-    /// What of the key is compared, and with what.
+    /// The compare target of the key, with the value to compare against.
     package enum Operand: Hashable, Sendable {
         case version(Int64)
         case createRevision(Int64)
@@ -17,11 +17,11 @@ package struct Comparison: Hashable, Sendable {
         case lease(Int64)
     }
 
-    /// Which keys.
+    /// The keys to compare.
     package var range: KeyRange
-    /// How they are to relate to the operand.
+    /// The operator between the keys and the operand.
     package var relation: Relation
-    /// What is compared.
+    /// The compare target and its value.
     package var operand: Operand
 
     /// A condition.
@@ -31,7 +31,7 @@ package struct Comparison: Hashable, Sendable {
         self.operand = operand
     }
 
-    /// Whether it holds for a key. A key that does not exist has version, revisions and lease 0, and no value at all.
+    /// True if the comparison holds for a key. A missing key has version, revisions and lease 0, and no value at all.
     func holds(for value: KeyValue?) -> Bool {
         switch self.operand {
         case .version(let operand): return self.relates(value?.version ?? 0, operand)

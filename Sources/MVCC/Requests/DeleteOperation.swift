@@ -1,8 +1,8 @@
 /// A deletion of all keys in a range.
 package struct DeleteOperation: Hashable, Sendable {
-    /// Which keys.
+    /// The keys to delete.
     package var range: KeyRange
-    /// Whether the answer tells what was there before.
+    /// True to return the previous key-values (`prev_kv`).
     package var wantsPrevious: Bool
 
     /// A deletion of what is in the range.

@@ -1,6 +1,6 @@
-/// Which keys a request is about: one key, [start, end), or all from `start` on.
+/// The key range of a request: one key, [start, end), or all from `start` on.
 package struct KeyRange: Hashable, Sendable {
-    /// Where a range ends.
+    /// The upper bound of a range.
     package enum End: Hashable, Sendable {
         /// The range is the one key `start`.
         case single
@@ -12,7 +12,7 @@ package struct KeyRange: Hashable, Sendable {
 
     /// The first key.
     package var start: [UInt8]
-    /// Where it ends.
+    /// The upper bound.
     package var end: End
 
     /// The range that etcd's pair (`key`, `range_end`) means: no end is the one key, "\0" is everything from it on.
@@ -41,7 +41,7 @@ package struct KeyRange: Hashable, Sendable {
         self.end = end.isEmpty ? .unbounded : .before(end)
     }
 
-    /// Whether the key is one of them.
+    /// True if the key is in the range.
     package func contains(_ key: [UInt8]) -> Bool {
         switch self.end {
         case .single: key == self.start
@@ -50,7 +50,7 @@ package struct KeyRange: Hashable, Sendable {
         }
     }
 
-    /// Whether both have a key in common.
+    /// True if the ranges have a key in common.
     package func overlaps(_ other: KeyRange) -> Bool {
         func starts(_ left: KeyRange, before right: KeyRange) -> Bool {
             switch right.end {
@@ -62,7 +62,7 @@ package struct KeyRange: Hashable, Sendable {
         return !self.isEmpty && !other.isEmpty && starts(self, before: other) && starts(other, before: self)
     }
 
-    /// Whether no key can be in it.
+    /// True if the range can contain no key.
     package var isEmpty: Bool {
         guard case .before(let end) = self.end else { return false }
         return !self.start.lexicographicallyPrecedes(end)

@@ -1,4 +1,4 @@
-/// What a step of a transaction, or the transaction itself, resulted in.
+/// The result of a transaction, or of one of its operations.
 package indirect enum OperationResult: Hashable, Sendable {
     case range(RangeResult)
     case put(previous: KeyValue?, revision: Int64)

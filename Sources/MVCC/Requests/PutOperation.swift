@@ -6,11 +6,11 @@ package struct PutOperation: Hashable, Sendable {
     package var value: [UInt8]
     /// The lease to attach it to, or 0.
     package var lease: Int64
-    /// Whether the answer tells what was there before.
+    /// True to return the previous key-value (`prev_kv`).
     package var wantsPrevious = false
-    /// Whether to keep the value and change only the lease.
+    /// True to keep the value and change only the lease (`ignore_value`).
     package var ignoresValue = false
-    /// Whether to keep the lease and change only the value.
+    /// True to keep the lease and change only the value (`ignore_lease`).
     package var ignoresLease = false
 
     /// A plain write.

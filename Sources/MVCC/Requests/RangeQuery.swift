@@ -16,13 +16,13 @@ package struct RangeQuery: Hashable, Sendable {
         case descending = 2
     }
 
-    /// Which keys.
+    /// The keys to read.
     package var range: KeyRange
-    /// How many at most; 0 means all.
+    /// The maximum number of keys; 0 means no limit.
     package var limit: Int64 = 0
-    /// How many bytes of values end the read, as the limit does. It does not go into the log.
+    /// A byte limit on values, which ends the read as `limit` does. Not written to the log.
     package var bytesMax = Int.max
-    /// Whether the count takes in what the read did not come to. It does not go into the log.
+    /// True if the count includes the keys that the read did not reach. Not written to the log.
     package var countsAll = true
     /// As of which revision; 0 means the newest.
     package var revision: Int64 = 0
@@ -30,11 +30,11 @@ package struct RangeQuery: Hashable, Sendable {
     package var sortTarget = SortTarget.key
     /// In which direction.
     package var sortOrder = SortOrder.none
-    /// Whether to leave the values out.
+    /// True to omit the values.
     package var keysOnly = false
-    /// Whether only the count is wanted.
+    /// True to return only the count.
     package var countOnly = false
-    /// Whether a state will do that is not the newest: then nobody else is asked. It does not go into the log.
+    /// True for a serializable read, which is served locally and may be stale. Not written to the log.
     package var isSerializable = false
     /// Bounds on the keys' revisions, inclusive; 0 means none.
     package var minModRevision: Int64 = 0

@@ -1,10 +1,10 @@
-/// What a `RangeQuery` found.
+/// The result of a `RangeQuery`.
 package struct RangeResult: Hashable, Sendable {
     /// The keys found, sorted as asked.
     package var values: [KeyValue] = []
-    /// How many keys the range has, whatever the limit and the filters.
+    /// The number of keys in the range, regardless of limit and filters.
     package var count: Int64 = 0
-    /// Whether the limit cut the result.
+    /// True if the limit truncated the result.
     package var more = false
     /// The newest revision when it was read.
     package var revision: Int64

@@ -2,9 +2,9 @@
 package struct Transaction: Hashable, Sendable {
     /// The conditions.
     package var comparisons: [Comparison]
-    /// What is done when all hold.
+    /// The operations to run if all comparisons hold.
     package var success: [Operation]
-    /// What is done when one does not.
+    /// The operations to run if a comparison fails.
     package var failure: [Operation]
 
     /// A transaction.
@@ -14,7 +14,7 @@ package struct Transaction: Hashable, Sendable {
         self.failure = failure
     }
 
-    /// Whether no branch can change anything, so that it need not go through the log.
+    /// True if neither branch writes, so that the transaction can bypass the log.
     package var isReadOnly: Bool {
         (self.success + self.failure).allSatisfy { operation in
             switch operation {

@@ -1,6 +1,6 @@
 /// One change of one key, as watchers see it.
 package struct ChangeEvent: Hashable, Sendable {
-    /// Whether the key was deleted; then `current` has only its key and mod revision.
+    /// True if the key was deleted; then `current` has only its key and mod revision.
     package var isDeletion: Bool
     /// The key after the change.
     package var current: KeyValue
@@ -14,7 +14,7 @@ package struct ChangeEvent: Hashable, Sendable {
         self.previous = previous
     }
 
-    /// What it weighs in memory, about.
+    /// The approximate size in memory.
     package var weight: Int {
         let previous = self.previous.map { $0.value.count } ?? 0
         return 128 + 2 * self.current.key.count + self.current.value.count + previous

@@ -51,9 +51,9 @@ struct GRPCDeframer {
         guard self.pending.readableBytes == 0 else { throw GRPCStatus(.internal, Self.cutOff) }
     }
 
-    /// What is said of a message that does not come whole.
+    /// The error text for a truncated message.
     static let cutOff = "unexpected EOF"
-    /// What is said of a call that ends before its message.
+    /// The status for a call that ends before its message.
     static let missing = GRPCStatus(.unknown, "EOF")
 
     /// The message of a call that has one, from its whole body. What follows it is nobody's, as in the usual servers.

@@ -21,7 +21,7 @@ package final class GRPCDirectCall: Sendable {
         self.destination = .waiter(context, waiter)
     }
 
-    /// What is known of the call beside its message. Made when asked for, as few ask.
+    /// The call's context. Built on demand, as few handlers need it.
     package var context: RPCContext {
         switch self.destination {
         case .waiter(let context, _): context

@@ -15,7 +15,7 @@ final class GRPCLocalResponse: GRPCResponse {
     var isExpired: Bool { false }
     var isOver: Bool { self.trailers.withLock { $0 != nil } }
 
-    /// How the call ended; nil when it went well.
+    /// The call's final status; nil for OK.
     var status: GRPCStatus? {
         GRPCStatus(trailers: self.trailers.withLock { $0 } ?? [:])
     }

@@ -1,9 +1,8 @@
 internal import Synchronization
 
-/// What a server counts of the calls of one method, for monitoring. Counting is an addition without a lock, save for
-/// calls that fail.
+/// The server's call metrics for one method. Counting is a lock-free addition, except for failed calls.
 package final class GRPCMethodCounts: Sendable {
-    /// Which side sends how many messages, in the words of gRPC's usual metrics.
+    /// The method's streaming type, as labelled in the usual gRPC metrics.
     package enum Kind: String, Sendable {
         case unary
         case clientStream = "client_stream"

@@ -1,11 +1,11 @@
 internal import NIOCore
 internal import Transport
 
-/// Where the answer to a call goes: to a client over HTTP, or to whoever made the call in this process.
+/// The destination of a call's response: an HTTP client or an in-process caller.
 protocol GRPCResponse: Sendable {
-    /// Whether the call's time is up.
+    /// True if the call's deadline has passed.
     var isExpired: Bool { get }
-    /// Whether nothing more can be sent.
+    /// True if nothing more can be sent.
     var isOver: Bool { get }
     func sendHead(status: Int, headers: HTTPHeaders) async throws
     /// Sends a message with its prefix; suspends while the peer is behind.

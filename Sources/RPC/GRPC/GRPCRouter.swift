@@ -35,7 +35,7 @@ package final class GRPCRouter: HTTPHandler {
         self.methods.withLock { $0[path] = method }
     }
 
-    /// What is counted of each method's calls, by the methods' paths.
+    /// The call metrics of each method, sorted by path.
     package var counts: [GRPCMethodCounts] {
         self.methods.withLock { $0.values.map(\.counts) }.sorted { $0.path < $1.path }
     }
@@ -103,7 +103,7 @@ package final class GRPCRouter: HTTPHandler {
         return request.head.method == "POST" ? nil : 405
     }
 
-    /// What is said of a method that is not there: that, or that its service is not.
+    /// The status for an unknown method or an unknown service.
     private func unknown(_ path: String) -> GRPCStatus {
         let parts = path.dropFirst().split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count > 1, let method = parts.last else {

@@ -1,15 +1,15 @@
 internal import Core
 internal import Transport
 
-/// How a call ended when it did not end well. Thrown by handlers to send it and by clients that received it.
+/// The gRPC status of a failed call. Thrown by handlers to send it and by clients that received it.
 package struct GRPCStatus: Error, Hashable, Sendable {
     /// The code.
     package var code: GRPCCode
-    /// What went wrong, for people.
+    /// The human-readable error message.
     package var message: String
     /// A serialized `google.rpc.Status` with more, as in `grpc-status-details-bin`.
     package var details: [UInt8]?
-    /// Whether the server surely did not act on the call, so that it is safe to make it again.
+    /// True if the server certainly did not process the call, so that a retry is safe.
     package var wasNotSent = false
 
     /// A status.

@@ -15,7 +15,7 @@ package final class TTRPCClient: Sendable {
 
     private struct State {
         var connection: EventLoopFuture<Connection>?
-        /// Which connection it is, so that the end of an old one does not forget a new one.
+        /// The connection's generation, so that the closing of an old connection does not discard a new one.
         var generation: UInt64 = 0
         var callNext: UInt64 = 0
         var isShutDown = false

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Cuts ttrpc frames out of a byte stream and puts them in.
 struct TTRPCFrameCodec: ByteToMessageDecoder, MessageToByteEncoder {
-    /// What came in.
+    /// A unit of decoded input.
     enum Inbound: Sendable {
         case frame(TTRPCFrame)
         /// A frame whose payload was too long and has been skipped.

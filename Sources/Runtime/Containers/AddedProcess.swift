@@ -4,7 +4,7 @@ internal import Wire
 
 /// A process that is run in a container beside its first one, through the pod's shim.
 struct AddedProcess: Sendable {
-    /// What its standard streams are connected to; empty: nothing.
+    /// The targets of the process's standard streams; empty: not connected.
     struct Streams: Sendable {
         var input = ""
         var output = ""

@@ -1,7 +1,7 @@
 internal import NIOCore
 internal import Synchronization
 
-/// What a command wrote, as far as it is kept: beyond the limit it goes on, and the rest is dropped. State: `Mutex`.
+/// A command's captured output. Beyond the limit the command keeps running and the rest is dropped. State: `Mutex`.
 final class CollectedOutput: Sendable {
     /// Other runtimes cut there, too.
     private static let bytesMax = 16 << 20

@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// Where those wait who want to know that a container has ended; its record says how.
+/// The waiters for container exits; the exit status is in the container's record.
 final class ExitBoard: Sendable {
     private struct State {
         var next = 0

@@ -1,13 +1,13 @@
 internal import Linux
 internal import Wire
 
-/// What has to be mounted on the host before a container can have it: images that are its volumes, and, in a pod with a
-/// user namespace, layers and volumes with the owners that they have there. Every OCI runtime can then do with them.
+/// The mounts that a container needs on the host first: image volumes and, in a pod with a user namespace, ID-mapped
+/// layers and volumes. Any OCI runtime can then use them.
 ///
 /// They stay for as long as the container runs, which also tells whoever collects layers that these are in use.
 struct HostMounts {
     private let system: any SystemCalls
-    /// Where they are mounted, by number.
+    /// The directory of the numbered mount points.
     private let directory: String
     /// The file of the pod's user namespace, if it has one.
     private let users: String?
@@ -22,7 +22,7 @@ struct HostMounts {
 
     private static func directory(in bundle: String) -> String { bundle + "/mounts" }
 
-    /// Where they are mounted in a bundle now.
+    /// The current mount points in a bundle.
     static func present(in bundle: String) -> [String] {
         let directory = Self.directory(in: bundle)
         return ((try? Files.names(in: directory)) ?? []).map { "\(directory)/\($0)" }
@@ -36,7 +36,7 @@ struct HostMounts {
         return target
     }
 
-    /// What an image holds, for reading only. Blocks.
+    /// Mounts an image's content read-only. Blocks.
     /// - Parameter layers: its unpacked layers, lowest first.
     mutating func image(_ layers: [String]) throws -> String {
         let layers = try layers.map { try self.seen($0) }

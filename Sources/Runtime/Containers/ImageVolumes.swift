@@ -5,7 +5,7 @@ internal import Wire
 /// below a read-only root, that begins with what the image has there.
 struct ImageVolumes {
     let system: any SystemCalls
-    /// Where they are kept: they go with the container.
+    /// The directory of the volumes, which are removed with the container.
     let directory: String
     /// An empty directory to look at the image from.
     let view: String

@@ -2,8 +2,8 @@ internal import Core
 internal import Linux
 internal import Synchronization
 
-/// What containers have written into their layers. A layer may hold any number of files, so it is walked through at
-/// most once in ten seconds, whoever asks how often.
+/// The disk usage of containers' writable layers. A layer may hold any number of files, so it is walked at most once in
+/// ten seconds, however often it is queried.
 ///
 /// State: `Mutex`.
 final class WritableLayers: Sendable {

@@ -20,7 +20,7 @@ package struct ImageDescriptor: Codable, Hashable, Sendable {
     }
 }
 
-/// What a variant of an image runs on.
+/// The OCI platform of an image variant.
 package struct ImagePlatform: Codable, Hashable, Sendable, CustomStringConvertible {
     package var architecture: String
     package var os: String

@@ -1,6 +1,6 @@
 internal import Linux
 
-/// What an image consists of, as its manifest and configuration say; both are in the store.
+/// An image's parts according to its manifest and config; both are in the store.
 struct ImageParts {
     let manifest: ImageDigest
     let config: ImageDigest

@@ -1,4 +1,4 @@
-/// Where the image store keeps what, below one directory.
+/// The layout of the image store below its root directory.
 struct ImagePaths: Sendable {
     let root: String
 
@@ -8,7 +8,7 @@ struct ImagePaths: Sendable {
     /// Unpacked layers. Overlayfs takes all their paths in one page of options, so they are short.
     var layers: String { self.root + "/layers" }
     static func name(_ chainID: ImageDigest) -> String { String(chainID.hex.prefix(24)) }
-    /// What is being fetched or unpacked; empty when nobody is at work.
+    /// The ingest directory for content being downloaded or unpacked; empty when idle.
     var ingest: String { self.root + "/ingest" }
     /// Shared by all who are at work there.
     var ingestLock: String { self.root + "/ingest.lock" }

@@ -45,7 +45,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         (self.tagged ?? self.name) + (self.digest.map { "@\($0)" } ?? "")
     }
 
-    /// What a registry knows it by: the digest if there is one.
+    /// The reference to request from a registry: the digest if there is one, or else the tag.
     package var remoteName: String { self.digest?.description ?? self.tag ?? "latest" }
 
     private static func isTag(_ text: Substring) -> Bool {

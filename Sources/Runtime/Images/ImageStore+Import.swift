@@ -9,7 +9,7 @@ internal import Linux
 #endif
 
 extension ImageStore {
-    /// What `docker save` writes beside the parts of its images.
+    /// An entry of the manifest in a `docker save` archive.
     private struct DockerArchiveEntry: Codable {
         var config: String
         var tags: [String]?
@@ -25,10 +25,10 @@ extension ImageStore {
     /// An index may point to another, but nobody needs many.
     static let indexesMax = 4
 
-    /// Where the parts of images are.
+    /// The source of an import's image files.
     private struct Source {
         let files: ImageFiles
-        /// Whether they may be moved away: they were unpacked here.
+        /// True if the files may be moved, because they were unpacked here.
         let isOwn: Bool
         /// For images that the source does not name.
         let name: String?

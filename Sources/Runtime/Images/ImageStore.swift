@@ -19,7 +19,7 @@ package final class ImageStore: Sendable {
         var identity: (device: UInt64, inode: UInt64)?
     }
     private let cache = Mutex(Cache())
-    /// Whether something is there of a pull or an import that failed.
+    /// True if a failed pull or import left data behind.
     private let hasRemains = Atomic(false)
 
     /// Opens the store in a directory, which is made if missing. Layers hold set-uid programs: no other user gets in.

@@ -1,6 +1,6 @@
 internal import Linux
 
-/// What an archive may grow to, so that a small one that unpacks to very much fills neither disk nor memory.
+/// Limits on an archive's unpacked size, so that a decompression bomb fills neither disk nor memory.
 struct LayerBounds {
     /// Layers of many gigabytes exist; a terabyte is a bomb.
     private static let bytesMax: Int64 = 1 << 40

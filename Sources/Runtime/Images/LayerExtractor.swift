@@ -6,7 +6,7 @@ enum LayerExtractor {
     private static let whiteoutPrefix = ".wh."
     private static let opaqueName = ".wh..wh..opq"
 
-    /// What a layer turned out to be.
+    /// The result of extracting a layer.
     struct Content: Sendable {
         /// The digest of the uncompressed layer.
         var diffID: ImageDigest

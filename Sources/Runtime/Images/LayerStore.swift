@@ -96,7 +96,7 @@ final class LayerStore: Sendable {
 
     func discard(_ unpacked: Unpacked) { try? Files.removeTree(unpacked.directory) }
 
-    /// What all unpacked layers take on disk. Blocks, long only when first asked.
+    /// The disk usage of all unpacked layers. Blocks, for long only on the first call.
     func usage() throws -> DirectoryUsage {
         let names = try Files.names(in: self.paths.layers)
         let known = self.usages.withLock { $0 }

@@ -2,7 +2,7 @@ internal import Crypto
 internal import KubernetesAPI
 internal import Linux
 
-/// What pods hang on in the host's network, as it is at this moment: links, the gateway's address, rules of host ports.
+/// A snapshot of the host network state that pods depend on: links, the gateway address and host port rules.
 struct HostNetwork {
     private let links: HostLinks
     /// The chains of nftables' table `nat` that have rules.
@@ -14,7 +14,8 @@ struct HostNetwork {
         self.chains = hasPorts ? try Self.readChains() : []
     }
 
-    /// What is there of all that a pod hangs on, in words. What of it is missing later was taken away by somebody.
+    /// Descriptions of the existing host network resources that a pod depends on. Any that is missing later was removed
+    /// by somebody.
     /// - Parameter result: what the CNI plugins answered for the pod.
     func anchors(of result: JSONValue, network: String, sandboxID: String) -> Set<String> {
         var anchors: Set<String> = []
@@ -31,7 +32,7 @@ struct HostNetwork {
         return anchors
     }
 
-    /// Where the CNI plugin portmap leads a pod's ports to it, if iptables works through nftables.
+    /// The chain in which the CNI portmap plugin forwards a pod's host ports, if iptables uses the nftables backend.
     static func portChain(network: String, sandboxID: String) -> String {
         let digits = SHA512.hash(data: Array((network + sandboxID).utf8)).map { byte in
             (byte < 16 ? "0" : "") + String(byte, radix: 16)

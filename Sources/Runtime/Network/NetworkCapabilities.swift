@@ -1,7 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a pod asks of plugins that declare the capability for it (CNI conventions, "Dynamic Plugin specific fields").
+/// A pod's capability arguments, for the CNI plugins that declare them (CNI conventions, "Dynamic Plugin specific
+/// fields").
 enum NetworkCapabilities {
     /// By capability; one that the pod asks nothing of is left out.
     static func make(_ config: CRI.PodSandboxConfig) throws -> [String: JSONValue] {

@@ -3,7 +3,7 @@ internal import Linux
 
 /// Runs CNI plugins: the chain of ADD in order, of DEL in reverse (CNI specification, sections 2 to 4).
 struct NetworkPlugins: Sendable {
-    /// Where plugins are looked up.
+    /// The search path for CNI plugins.
     let directories: [String]
     /// A plugin that writes nothing for so long is given up.
     private static let silenceMilliseconds: Int32 = 60_000

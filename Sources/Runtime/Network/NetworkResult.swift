@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What a network gave a pod.
+/// The CNI result of attaching a pod to a network.
 struct NetworkResult: Codable, Hashable, Sendable {
     /// Its addresses, the primary one first, without prefix lengths.
     var addresses: [String]
@@ -8,7 +8,7 @@ struct NetworkResult: Codable, Hashable, Sendable {
     var result: JSONValue
     /// The list that made it, kept because DEL must undo what was done even after the files have changed.
     var list: NetworkList
-    /// What the pod hung on in the host's network when it was attached; nil where that is not known.
+    /// The host network resources that the pod depended on when it was attached; nil if unknown.
     var anchors: Set<String>?
 }
 

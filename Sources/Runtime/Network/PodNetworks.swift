@@ -61,7 +61,7 @@ final class PodNetworks: Sendable {
 
     // MARK: repair
 
-    /// How often it is looked at what pods hang on in the host's network.
+    /// The interval for checking the host network resources that pods depend on.
     private static let networkCheckInterval = Duration.seconds(5)
 
     /// Attaches pods anew whose links, gateway or host ports somebody took away, until the task is cancelled.

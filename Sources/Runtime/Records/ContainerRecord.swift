@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// What the runtime remembers of a container; one file each.
+/// The runtime's persistent record of a container; one file each.
 struct ContainerRecord: StoredRecord {
     /// The label by which a sandbox's containers are found: no client's has an empty name.
     static let sandboxLabel = ""
@@ -29,11 +29,11 @@ struct ContainerRecord: StoredRecord {
     var finishedAt: Int64 = 0
     var exitCode: Int32 = 0
     var reason = ""
-    /// How it ended; of a created one, why its start will fail.
+    /// The exit message; for a created container, the reason why its start will fail.
     var message = ""
     /// The signal that asks it to end.
     var stopSignal: Int32
-    /// Where its log goes; empty: nowhere.
+    /// The log file's path; empty: no log.
     var logPath: String
     /// Its control group.
     var cgroup: String
@@ -77,7 +77,7 @@ struct ContainerRecord: StoredRecord {
     }
 }
 
-/// Whom a process runs as.
+/// The user and group IDs of a process.
 struct ProcessUser: Codable, Hashable, Sendable {
     var user: UInt32
     var group: UInt32

@@ -1,7 +1,7 @@
 internal import Linux
 internal import Synchronization
 
-/// What the runtime remembers of one object, in a file of its own.
+/// The runtime's persistent record of one object, in a file of its own.
 protocol StoredRecord: Codable, Sendable {
     var id: String { get }
     /// Nanoseconds since the Unix epoch.

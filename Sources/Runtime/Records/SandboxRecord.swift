@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// What the runtime remembers of a pod's sandbox; one file each.
+/// The runtime's persistent record of a pod sandbox; one file each.
 struct SandboxRecord: StoredRecord {
     var id: String
     /// The CRI message it was made from.
@@ -41,6 +41,6 @@ struct SandboxRecord: StoredRecord {
     /// The ids of its user namespace; nil in the host's. What is recorded was checked before.
     var identities: IdentityMap? { (try? IdentityMap(self.namespaces)) ?? nil }
 
-    /// How its namespaces are shared.
+    /// The sandbox's namespace sharing options.
     var namespaces: CRI.NamespaceOption { self.config.linux.securityContext.namespaceOptions }
 }

@@ -14,8 +14,8 @@ enum PodParameters {
         "net.ipv4.ip_unprivileged_port_start": "0", "net.ipv4.ping_group_range": "0 2147483647",
     ]
 
-    /// What the configuration asks for, by name, and what holds unless it says otherwise; throws on the first that is
-    /// not the pod's own.
+    /// The pod's sysctls, by name: the configured ones and the defaults they do not override. Throws on the first that
+    /// is not namespaced to the pod.
     static func make(_ config: CRI.PodSandboxConfig) throws -> [NamespacePin.Parameter] {
         let options = config.linux.securityContext.namespaceOptions
         var values = options.network == .node ? [:] : self.ofNetwork
@@ -33,7 +33,7 @@ enum PodParameters {
         return values.sorted { $0.key < $1.key }.map { .init(name: $0.key, value: $0.value) }
     }
 
-    /// Why a parameter cannot be had; nil if it can.
+    /// The reason why a sysctl is not allowed; nil if it is.
     private static func complaint(_ name: String, _ options: CRI.NamespaceOption) -> String? {
         // Slashes stand for dots in a component's name: two would lead up in the file system.
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)

@@ -1,12 +1,12 @@
 internal import Linux
 internal import Wire
 
-/// What `ListMetricDescriptors` announces and `ListPodSandboxMetrics` tells of pods and their containers (KEP-2371), by
-/// cAdvisor's names.
+/// A family of pod and container metrics for `ListMetricDescriptors` and `ListPodSandboxMetrics` (KEP-2371), named as
+/// in cAdvisor.
 struct MetricFamily: Sendable {
     typealias Value = (labels: [String], number: UInt64)
 
-    /// What a pod or a container uses.
+    /// The resource usage of a pod or container.
     struct Usage {
         var cpu: CRI.CpuUsage
         var memory: CRI.MemoryUsage

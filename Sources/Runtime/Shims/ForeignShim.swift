@@ -3,10 +3,10 @@ internal import Linux
 internal import RPC
 internal import Wire
 
-/// What a shim of containerd's needs beside the Task service, where Martlet's own needs nothing: a bundle for the pod,
-/// somebody who takes its events, and named pipes for output, which Martlet's shim program then logs.
+/// Support for containerd's shims, which unlike Martlet's need more than the Task service: a bundle for the pod, an
+/// event sink, and FIFOs for output, which Martlet's shim program then logs.
 enum ForeignShim {
-    /// Where such a shim sends its events. What they tell is asked with `Wait` and `State`.
+    /// The socket to which such a shim publishes events. The same information is fetched with `Wait` and `State`.
     static func eventSocket(_ paths: RuntimePaths) -> String { paths.state + "/events.sock" }
 
     /// A server that takes the events and does nothing with them: the shim does not start without one.

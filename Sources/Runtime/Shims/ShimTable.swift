@@ -8,7 +8,7 @@ internal import Wire
 /// The shims of the pods: starts them, and finds them again after a restart by the address in the pod's directory.
 actor ShimTable {
     static let namespace = "k8s.io"
-    /// What a connection meets where nobody listens any more.
+    /// The connect errors that mean that nobody listens any more.
     private static let goneErrors = [ErrorNumber.connectionRefused, ErrorNumber.noEntry]
 
     private let program: String
@@ -77,7 +77,7 @@ actor ShimTable {
         return nil
     }
 
-    /// Whether the pod has no shim any more. False as well when the task is cancelled before that shows.
+    /// True if the pod's shim is gone. False also if the task is cancelled before that is known.
     func isGone(_ sandboxID: String) async -> Bool {
         do {
             guard let contact = try await self.contact(sandboxID) else { return true }

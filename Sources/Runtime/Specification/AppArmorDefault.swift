@@ -6,7 +6,7 @@ enum AppArmorDefault {
     static let name = "martlet-default"
     private static let parser = "/sbin/apparmor_parser"
 
-    /// Whether the kernel confines by such profiles, and there is what loads them.
+    /// True if AppArmor is enabled in the kernel and the profile parser is installed.
     static var isSupported: Bool {
         Files.line("/sys/module/apparmor/parameters/enabled") == "Y" && Files.exists("/sys/kernel/security/apparmor")
             && Files.exists(self.parser)

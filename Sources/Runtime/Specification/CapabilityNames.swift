@@ -13,7 +13,7 @@ enum CapabilityNames {
         "CHECKPOINT_RESTORE",
     ]
 
-    /// What a container has when nothing is said.
+    /// A container's default capabilities.
     static let usual: Set<String> = [
         "CHOWN", "DAC_OVERRIDE", "FSETID", "FOWNER", "MKNOD", "NET_RAW", "SETGID", "SETUID", "SETFCAP", "SETPCAP",
         "NET_BIND_SERVICE", "SYS_CHROOT", "KILL", "AUDIT_WRITE",

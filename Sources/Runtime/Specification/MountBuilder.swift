@@ -84,7 +84,7 @@ struct MountBuilder {
         return mounts
     }
 
-    /// What a mount for reading only has to say beside that.
+    /// The source's locked mount flags, which a read-only mount in a user namespace must repeat.
     private func lockedOptions(of source: String, _ options: [String]) throws -> [String] {
         self.hasOwnUsers && options.contains("ro") ? try MountFlags.lockedOptions(of: source) : []
     }

@@ -1,6 +1,6 @@
 internal import Linux
 
-/// How readily the kernel kills a process when memory runs out: -1000 never, 1000 first.
+/// A process's OOM score adjustment: at -1000 it is never killed, at 1000 first.
 enum OOMScore {
     /// `CAP_SYS_RESOURCE`: whoever has it may lower a score.
     private static let capability = 24

@@ -1,4 +1,4 @@
-/// Which system calls the default filter lets through.
+/// The system calls that the default seccomp profile allows.
 enum SeccompSyscalls {
     /// For every container.
     static let always = names(

@@ -3,14 +3,14 @@ internal import Wire
 
 /// Makes a container's OCI configuration from what CRI, the image and the pod's sandbox say.
 struct SpecificationBuilder {
-    /// What the host is like, read once at start.
+    /// The host's features, detected once at startup.
     struct Host: Sendable {
         var cgroups: CgroupLayout
         /// The capabilities that containers can have.
         var capabilities: [String]
-        /// Whether its control groups can limit huge pages.
+        /// True if the host's cgroups can limit huge pages.
         var hasHugePageLimits = true
-        /// Whether containers can have AppArmor profiles.
+        /// True if containers can have AppArmor profiles.
         var hasAppArmor = false
         /// The lowest out-of-memory score that may be given; nil for any.
         var oomScoreMin: Int?

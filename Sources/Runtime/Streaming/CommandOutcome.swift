@@ -1,4 +1,4 @@
-/// How a streamed command ended, as its client is told.
+/// The result of a streamed command, as reported to its client.
 enum CommandOutcome: Hashable, Sendable {
     case exited(Int32, command: [String])
     /// Streams of a container that runs on or has ended by itself.

@@ -34,8 +34,8 @@ struct PortForwardSession: Sendable {
         }
     }
 
-    /// What the two streams of a connection have in common. Old clients give no number; theirs are opened one after the
-    /// other, the error stream first.
+    /// The request ID that pairs the two streams of a connection. Old clients send none; they open their streams
+    /// consecutively, the error stream first.
     private static func key(of stream: SPDYStream) -> String? {
         guard let type = stream.headers["streamtype"], ["error", "data"].contains(type),
             Int(stream.headers["port"] ?? "").map({ (1...65_535).contains($0) }) == true

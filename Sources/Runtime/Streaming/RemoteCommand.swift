@@ -1,5 +1,5 @@
-/// What is done on a client's streams, and outlives the client: as with other runtimes, a command goes on when whoever
-/// started it goes away.
+/// A command that runs on a client's streams and outlives the client: as with other runtimes, it keeps running after a
+/// disconnect.
 struct RemoteCommand: Sendable {
     private let body: @Sendable (RemoteStreams) async -> CommandOutcome
 

@@ -6,7 +6,7 @@ struct RemoteStreams: Sendable {
     /// Takes a piece of output; throws once the client is gone.
     typealias Sink = @Sendable (ByteBuffer) async throws -> Void
 
-    /// What the client types; nil: nothing.
+    /// The client's stdin; nil if there is none.
     var input: BytePipe?
     /// The terminal's sizes, as JSON documents one after the other.
     var resize: BytePipe?

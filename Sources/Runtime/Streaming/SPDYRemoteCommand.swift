@@ -4,7 +4,7 @@ internal import Transport
 
 /// Exec and attach over SPDY: one stream for each standard stream, one for the outcome, one for the terminal's size.
 struct SPDYRemoteCommand: Sendable {
-    /// How long a client may take to open its streams.
+    /// The timeout for a client to create its streams.
     private static let patience = Duration.seconds(30)
 
     /// Of the remote command protocol: from 3 on a terminal has a size, from 4 on the outcome is a `Status`.

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What a client may do, once, with the URL it was given.
+/// The exec, attach or port-forward request that a single-use streaming URL authorizes.
 enum StreamTicket: Sendable {
     case exec(CRI.ExecRequest)
     case attach(CRI.AttachRequest)
@@ -15,7 +15,7 @@ enum StreamTicket: Sendable {
         }
     }
 
-    /// Which streams are asked for; a terminal has no error stream.
+    /// The requested streams; a TTY has no stderr.
     struct Options: Hashable, Sendable {
         var input: Bool
         var output: Bool

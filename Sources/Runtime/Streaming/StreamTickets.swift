@@ -3,7 +3,7 @@ internal import Synchronization
 
 /// The tickets that were given out and not used, each under a secret name. State: `Mutex`.
 final class StreamTickets: Sendable {
-    /// How long one may be unused.
+    /// The TTL of an unused ticket.
     private static let lifetimeNanoseconds: Int64 = 60 * 1_000_000_000
     private static let countMax = 1_000
 

@@ -1,7 +1,7 @@
 internal import Streams
 internal import Transport
 
-/// How a request asks to leave HTTP, and what it is answered.
+/// The HTTP upgrade handshake of a streaming request.
 enum StreamUpgrade {
     typealias Refusal = WebSocketUpgrade.Refusal
 

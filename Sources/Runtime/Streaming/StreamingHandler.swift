@@ -54,7 +54,7 @@ struct StreamingHandler: HTTPHandler {
         }
     }
 
-    /// What is spoken on a WebSocket connection, by the ticket and what the client offers.
+    /// Selects the WebSocket subprotocol's session from the ticket and the client's offers.
     private func webSocketSession(
         _ ticket: StreamTicket,
         _ offered: [String]

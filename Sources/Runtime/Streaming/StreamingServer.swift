@@ -6,8 +6,8 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Where clients of exec, attach and port-forward are sent: a server on the loopback address. The CRI gives out URLs,
-/// each good once and for a minute; who has one is let in.
+/// The streaming server for exec, attach and port-forward, on the loopback address. The CRI hands out single-use URLs
+/// that are valid for a minute; holding one grants access.
 final class StreamingServer: Sendable {
     private let server: HTTPServer
     private let tickets: StreamTickets

@@ -1,6 +1,6 @@
 internal import Transport
 
-/// What is spoken on a WebSocket connection.
+/// A session of a WebSocket subprotocol.
 protocol WebSocketSession: Sendable {
     /// The subprotocol's name, as the handshake answers it.
     var subprotocol: String { get }

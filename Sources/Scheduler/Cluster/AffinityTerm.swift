@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Which other pods a pod wants near, or far.
+/// A pod affinity or anti-affinity term.
 struct AffinityTerm: Hashable, Sendable {
     let topologyKey: String
     private let selector: LabelSelector

@@ -5,15 +5,15 @@ internal import Wire
 /// The nodes with their pods, kept up to date by what the informers tell and by what was decided and is on its way.
 struct ClusterState: Sendable {
     private var states: [String: NodeState] = [:]
-    /// Where every pod that has a node is.
+    /// The node of every assigned pod.
     private var places: [ObjectKey: String] = [:]
     /// Pods whose binding is under way: their node is decided, but not yet written.
     private var assumed: Set<ObjectKey> = []
     /// Pods without a node for which room is being made on one.
     private var nominations: [ObjectKey: (pod: ScheduledPod, node: String)] = [:]
-    /// How many pods may be missing of which kind.
+    /// The PodDisruptionBudgets.
     var budgets: [ObjectKey: PolicyV1.PodDisruptionBudget] = [:]
-    /// What pods' claims are about.
+    /// The storage state behind pods' PersistentVolumeClaims.
     var volumes = VolumeState()
     /// The labels of namespaces.
     private(set) var namespaces: [String: [String: String]] = [:]

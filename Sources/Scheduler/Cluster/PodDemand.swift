@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What a pod asks of its node.
+/// A pod's resource requests on its node.
 struct PodDemand: Hashable, Sendable {
     /// A port of the host.
     struct HostPort: Hashable, Sendable {
@@ -18,7 +18,7 @@ struct PodDemand: Hashable, Sendable {
         private var isAny: Bool { self.address == "0.0.0.0" }
     }
 
-    /// What a container without a request counts as when nodes are compared: it uses something all the same.
+    /// The default requests used in scoring for a container without any: it still uses resources.
     private static let assumedMilliCPU: Int64 = 100
     private static let assumedMemoryBytes: Int64 = 200 * 1024 * 1024
 

@@ -9,7 +9,7 @@ struct ScheduledPod: Sendable {
     let labels: [String: String]
     let priority: Int32
     let demand: PodDemand
-    /// Where it may not be together with others, as its spec says: looked at for every other pod.
+    /// The pod's anti-affinity terms, which are checked for every other pod.
     let antiAffinity: [AffinityTerm]
 
     init(_ pod: CoreV1.Pod) {

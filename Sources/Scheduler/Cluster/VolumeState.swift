@@ -16,7 +16,7 @@ struct VolumeState: Sendable {
     /// A class is there as it is now, or, nil, no more.
     mutating func set(_ storageClass: StorageV1.StorageClass?, named name: String) { self.classes[name] = storageClass }
 
-    /// What a pod's claims lack whatever its node, in Kubernetes' words; nil when nothing.
+    /// The problem with a pod's claims that rules out every node, in Kubernetes' wording; nil if there is none.
     func problem(of pod: ScheduledPod) -> String? {
         for key in Self.claims(of: pod) {
             guard let claim = self.claims[key] else { return "persistentvolumeclaim \"\(key.name)\" not found" }

@@ -6,6 +6,6 @@ protocol Filter: Sendable {
     /// Computes once for a pod what every node is checked against; nil when the filter has nothing to say about it.
     init?(_ pod: ScheduledPod, _ cluster: ClusterState)
 
-    /// Why the node will not do; nil when it will.
+    /// The reason why the node is infeasible; nil if it is feasible.
     func rejection(of node: NodeState) -> Rejection?
 }

@@ -27,8 +27,8 @@ struct NodeFilters: Sendable {
         return looksAround ? NodeFilters(self.pod, cluster) : NodeFilters(self.pod, cluster, self.filters)
     }
 
-    /// Why the node will not do, and the filter that says so; nil when it will. Pods for which room is being made there
-    /// count as if they were there, but nobody may rely on them.
+    /// The reason why the node is infeasible, and the filter plugin that gave it; nil if it is feasible. Pods nominated
+    /// to the node count as present, but no pod may depend on them.
     func rejection(of node: NodeState) -> (rejection: Rejection, plugin: String)? {
         let nominated = self.cluster.nominated(to: node.name, besides: self.pod)
         if !nominated.isEmpty {

@@ -13,10 +13,10 @@ struct PodAffinityFilter: Filter {
 
     private let wanted: [AffinityTerm]
     private let unwanted: [AffinityTerm]
-    /// Where pods are that match all of `wanted`, by term.
+    /// The topology domains with pods that match all of `wanted`, by term.
     private var near: [Set<Topology>] = []
     private var far: Set<Topology> = []
-    /// Where pods are that do not want this one.
+    /// The topology domains with pods whose anti-affinity excludes this pod.
     private var forbidden: Set<Topology> = []
     /// The first of a group that wants to be together finds nobody yet.
     private var isFirstOfGroup = false

@@ -1,4 +1,4 @@
-/// Why a node will not do.
+/// The reason why a filter rejected a node.
 struct Rejection: Hashable, Sendable {
     /// In Kubernetes' words.
     var reasons: [String]

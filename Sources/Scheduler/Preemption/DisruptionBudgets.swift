@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// What disruption budgets say of pods that are to be ended.
+/// Checks preemption victims against PodDisruptionBudgets.
 struct DisruptionBudgets: Sendable {
     private struct Budget: Sendable {
         var namespace: String

@@ -4,7 +4,7 @@ internal import Wire
 
 /// Looks for less important pods whose end makes room for one that found none (Kubernetes' DefaultPreemption).
 struct Preemption: Sendable {
-    /// What came of it.
+    /// The result of a preemption attempt.
     enum Outcome: Sendable {
         case candidate(PreemptionCandidate)
         /// `keepsNomination`: the pod may still count on the node where room is being made for it.
@@ -52,7 +52,7 @@ struct Preemption: Sendable {
         return .refused(reason: "0/\(rejections.count) nodes are available: \(counts).", keepsNomination: false)
     }
 
-    /// Why the pod may not end others now, in Kubernetes' words; nil when it may.
+    /// The reason why the pod is not eligible to preempt now, in Kubernetes' wording; nil if it is.
     private func ineligibility(_ rejections: [(node: NodeState, rejection: Rejection)]) -> String? {
         if self.pod.pod.spec.preemptionPolicy == "Never" { return "not eligible due to preemptionPolicy=Never." }
         guard let name = self.cluster.nomination(of: self.pod.key),
@@ -65,7 +65,7 @@ struct Preemption: Sendable {
         return isMakingRoom ? "not eligible due to a terminating pod on the nominated node." : nil
     }
 
-    /// Why no victims on a node help.
+    /// The reasons why preemption does not help on a node.
     private struct Refusal: Error {
         var reasons: [String]
     }

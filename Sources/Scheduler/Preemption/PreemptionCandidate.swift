@@ -6,7 +6,7 @@ struct PreemptionCandidate: Sendable {
     var node: String
     /// Those that have to go, the most important first; never empty.
     var victims: [ScheduledPod]
-    /// How many of them a disruption budget would keep.
+    /// The number of victims whose eviction violates a PodDisruptionBudget.
     var violations: Int
 
     /// The best of several does the least harm: it breaks the fewest budgets, then ends no pod as important as others
@@ -25,7 +25,7 @@ struct PreemptionCandidate: Sendable {
 }
 
 extension ScheduledPod {
-    /// When a pod counts as started that has not: later than all others.
+    /// The start time assumed for a pod that has not started: later than all others.
     static let notStarted = Instant(nanosecondsSinceEpoch: .max)
 
     var startTime: Instant { self.pod.status.startTime?.instant ?? Self.notStarted }

@@ -12,7 +12,7 @@ struct SchedulingQueue: Sendable {
     static let maxBackoff = Duration.seconds(10)
     static let unschedulableMax = Duration.seconds(300)
 
-    /// What the queue can give now.
+    /// The result of polling the queue.
     enum Next: Hashable, Sendable {
         case pod(ObjectKey)
         case wait(until: Instant)

@@ -1,4 +1,4 @@
-/// What happened that may make room for pods that found none.
+/// A cluster event that may make unschedulable pods schedulable.
 enum WakeEvent: Hashable, Sendable, CaseIterable {
     /// A node is new, or has changed in a way that matters.
     case node

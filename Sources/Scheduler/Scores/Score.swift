@@ -2,7 +2,7 @@
 protocol Score: Sendable {
     /// The plugin's name in Kubernetes.
     static var name: String { get }
-    /// How much it counts.
+    /// The score plugin's weight.
     static var weight: Double { get }
 
     /// A score from 0 to 100 of each node, in their order; nil when all are the same to it.

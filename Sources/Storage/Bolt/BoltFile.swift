@@ -2,7 +2,7 @@
 ///
 /// It is read page by page, on whatever thread asks; the list of free pages is not looked at.
 package final class BoltFile: Sendable {
-    /// Where it is.
+    /// The file's path.
     package let path: String
     /// The newest meta page that is whole.
     package let meta: BoltMeta
@@ -49,10 +49,10 @@ package final class BoltFile: Sendable {
         return BoltMeta(page: page.span)
     }
 
-    /// How many bytes its pages take.
+    /// The total size of its pages in bytes.
     package var size: Int { Int(self.meta.pageCount) * self.meta.pageSize }
 
-    /// How many pages the branch or leaf that begins at a page takes.
+    /// The number of pages spanned by the branch or leaf that starts at a page.
     func extent(of number: UInt64) throws(StorageError) -> UInt64 {
         guard number >= 2, number < self.meta.pageCount else {
             throw .damaged(self.path, page: number, "there is no such page among \(self.meta.pageCount)")

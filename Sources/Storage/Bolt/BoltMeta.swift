@@ -1,12 +1,12 @@
 /// One of a bbolt file's two meta pages: where its newest state begins.
 package struct BoltMeta: Hashable, Sendable {
-    /// How many bytes a page has.
+    /// The page size in bytes.
     package var pageSize: Int
     /// The root bucket's root page.
     package var root: UInt64
     /// The page that lists the free pages; all ones when the list is not stored.
     package var freelist: UInt64
-    /// How many pages there are.
+    /// The number of pages.
     package var pageCount: UInt64
     /// The transaction that wrote it.
     package var transaction: UInt64

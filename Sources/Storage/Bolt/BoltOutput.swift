@@ -5,7 +5,7 @@ final class BoltOutput {
     let pageSize: Int
     private let file: any DiskFile
     private var buffer: [UInt8] = []
-    /// Where the buffer begins in the file.
+    /// The buffer's offset in the file.
     private var offset: Int
     /// The page after the last one that is reserved.
     private(set) var nextPage: UInt64

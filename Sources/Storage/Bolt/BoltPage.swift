@@ -5,7 +5,7 @@ struct BoltPage {
         case leaf
     }
 
-    /// What a leaf page says about one of its elements.
+    /// The header of one element of a leaf page.
     struct LeafElement {
         var isBucket: Bool
         var key: Range<Int>

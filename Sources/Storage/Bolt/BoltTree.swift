@@ -45,7 +45,7 @@ struct BoltTree {
     private var levels: [Level] = []
     private var last: [UInt8]?
 
-    /// How bbolt limits keys.
+    /// The maximum key size in bbolt.
     static let keySizeMax = 32_768
 
     /// Adds a value.

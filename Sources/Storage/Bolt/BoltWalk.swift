@@ -10,7 +10,7 @@ package final class BoltWalk {
         let root: Root
     }
 
-    /// How deep trees and buckets in buckets may go; a real one of this depth would not fit on any disk.
+    /// The maximum depth of trees and nested buckets; a real one this deep would not fit on any disk.
     private static let depthMax = 24
 
     private let file: BoltFile

@@ -1,6 +1,6 @@
 /// An open file of a `Disk`; closed when its last reference goes away.
 package protocol DiskFile: AnyObject, Sendable {
-    /// How many bytes it has.
+    /// The file size in bytes.
     func size() throws(StorageError) -> Int
     /// Up to `count` bytes from `offset` on; fewer only where the file ends.
     func read(at offset: Int, count: Int) throws(StorageError) -> [UInt8]

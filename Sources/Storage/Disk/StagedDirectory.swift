@@ -4,7 +4,7 @@ internal import Glibc
 ///
 /// What a crash leaves under the other name is cleared away by the next who stages the same directory.
 package final class StagedDirectory {
-    /// Where to fill it.
+    /// The staging path to populate.
     package let path: String
     private let target: String
     private let lock: PosixDisk
@@ -27,7 +27,7 @@ package final class StagedDirectory {
         }
     }
 
-    /// Whether something stands where a directory would come to be: a file, or a directory that is not empty.
+    /// True if the target path is occupied by a file or a non-empty directory.
     package static func isTaken(_ target: String) -> Bool {
         guard access(target, F_OK) == 0 else { return false }
         // rmdir would tell as well, but would also remove it.

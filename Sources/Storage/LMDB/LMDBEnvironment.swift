@@ -17,7 +17,7 @@ final class LMDBEnvironment: Sendable {
     /// The data file's path.
     let path: String
 
-    /// What becomes of pages that the disk does not give back; see `martlet_mapping.h`.
+    /// The fault handling for mapped pages that the disk cannot read; see `martlet_mapping.h`.
     private let mapping: Int32
 
     /// Opens or makes the file. `sizeMax` is the address space reserved for it, beyond which it cannot grow.
@@ -87,7 +87,7 @@ final class LMDBEnvironment: Sendable {
         return transaction
     }
 
-    /// How often a page of the file could not be read.
+    /// The number of failed page reads in the file.
     var faults: UInt32 { martlet_mapping_faults(self.mapping) }
 
     /// Lets LMDB follow what pages say. Returns `MDB_CORRUPTED` if one of them can not be read, now or before.
@@ -150,7 +150,7 @@ final class LMDBEnvironment: Sendable {
         return descriptor
     }
 
-    /// How many bytes the file takes.
+    /// The file size in bytes.
     func size() throws(StorageError) -> Int {
         var info = MDB_envinfo()
         var stat = MDB_stat()

@@ -56,7 +56,7 @@ struct LMDBInspection {
 
     // MARK: Trees
 
-    /// What the values of a tree are.
+    /// The type of the values in a tree.
     private enum Content {
         case freePages
         case names

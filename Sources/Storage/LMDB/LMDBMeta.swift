@@ -39,7 +39,7 @@ struct LMDBMeta {
     let free: Tree
     let main: Tree
 
-    /// Whether a file begins like one of LMDB.
+    /// True if the file starts with an LMDB header.
     static func begins(_ file: any DiskFile) throws(StorageError) -> Bool {
         let bytes = try file.read(at: 0, count: Self.size)
         return bytes.count == Self.size && bytes.span.littleEndian32(at: 16) == Self.magic

@@ -24,7 +24,8 @@ final class LMDBTransaction {
     /// The number of the state it shows, or, of one that changes, of the state it leaves.
     var id: Int { self.transaction.map { Int(mdb_txn_id($0)) } ?? 0 }
 
-    /// Whether all pages could be read since it began: if not, bytes that it showed may be gone by now.
+    /// True if no page read has failed since the transaction began; otherwise bytes that it returned may be gone by
+    /// now.
     var isIntact: Bool { self.environment.faults == self.faults }
 
     /// Makes the changes visible to others.
@@ -111,7 +112,7 @@ final class LMDBTransaction {
         return result == MDB_NOTFOUND ? nil : self.failure(result, "iterate")
     }
 
-    /// How many bytes of the file are free to be used again.
+    /// The number of bytes in the file that are free for reuse.
     func freeSize() throws(StorageError) -> Int {
         var pages = 0
         // Tree 0 lists the free pages; each value begins with how many it lists, as a word.
@@ -126,7 +127,7 @@ final class LMDBTransaction {
         return pages * Int(stat.ms_psize)
     }
 
-    /// How many keys a tree has.
+    /// The number of keys in a tree.
     func count(_ tree: Tree) throws(StorageError) -> Int {
         var stat = MDB_stat()
         try self.check(self.environment.call { mdb_stat(self.transaction, tree.rawValue, &stat) }, "examine")
@@ -163,7 +164,7 @@ final class LMDBTransaction {
     }
 }
 
-/// What a lookup led to.
+/// The result of a lookup.
 enum LMDBLookup<Value> {
     case found(Value)
     case absent

@@ -1,6 +1,6 @@
 package import Raft
 
-/// What the log on disk holds.
+/// The contents of the write-ahead log.
 package struct LogContents: Sendable {
     /// The entry before the first one.
     package var base: (index: LogIndex, term: Term) = (.zero, Term(0))
@@ -8,7 +8,7 @@ package struct LogContents: Sendable {
     package var entries: [LogEntry] = []
     /// The newest hard state.
     package var hardState = HardState()
-    /// How many bytes of an interrupted write were cleared away.
+    /// The number of bytes discarded from a torn write.
     package var tornBytes = 0
 
     /// An empty log.

@@ -1,6 +1,6 @@
 internal import MVCC
 
-/// What is written and synced at once: one group of commits. It is there as a whole or not at all.
+/// A WAL frame: one group commit, written and synced at once. It is atomic.
 ///
 ///     0         4          8                 12             16            16 + length, padded to 16
 ///     +---------+----------+-----------------+--------------+---------------------------+
@@ -15,7 +15,7 @@ enum LogFrame {
     static let headerSize = 16
     static let sectorSize = 512
 
-    /// What stands at an offset of a segment.
+    /// The result of reading at an offset of a segment.
     enum Finding: Equatable {
         /// A whole frame; the next one begins at `next`.
         case frame(payload: Range<Int>, next: Int)
@@ -69,7 +69,7 @@ enum LogFrame {
             ? .torn(next: next) : .damaged("frame checksum does not match")
     }
 
-    /// Where the first whole frame stands from `offset` on; nil if there is none.
+    /// The offset of the first intact frame at or after `offset`; nil if there is none.
     static func next(in segment: [UInt8], from offset: Int, salt: UInt64) -> Int? {
         var position = (offset + 15) / 16 * 16
         while position + Self.headerSize <= segment.count {

@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Raft
 
-/// What the log on disk is made of.
+/// A record of the write-ahead log.
 enum LogRecord: Equatable {
     case entry(LogEntry)
     case hardState(HardState)

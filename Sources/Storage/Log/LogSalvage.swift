@@ -10,7 +10,7 @@ struct LogSalvage {
     /// The first entry that is not applied.
     private let needed: LogIndex
     private var contents = LogContents()
-    /// What was read behind damage, as long as it is not known whether anything is missing that is needed.
+    /// The hard state read after a damaged region, held until it is known whether anything needed is missing.
     private var hardStateBehindGap: HardState?
     private var hasGap = false
     private var isOver = false

@@ -14,7 +14,7 @@ struct SegmentHeader: Equatable {
     /// The entry before the segment's first one.
     var base: (index: LogIndex, term: Term)
     var hardState: HardState
-    /// Whether the log starts over here, after a snapshot: what stands in earlier segments is void.
+    /// True if the log restarts here after a snapshot, which voids earlier segments.
     var startsOver = false
 
     static func == (left: SegmentHeader, right: SegmentHeader) -> Bool {

@@ -3,11 +3,11 @@ internal import Raft
 /// Reads one segment from its beginning to its end, and tells an interrupted write from damage.
 struct SegmentScan {
     var header: SegmentHeader
-    /// Where the next frame goes.
+    /// The offset for the next frame.
     var end: Int
     /// The last frame, which the header is while there is no other.
     var last: Range<Int>
-    /// What must be cleared before, if a write was interrupted.
+    /// The byte range of a torn write, which must be cleared first.
     var torn: Range<Int>?
 
     /// Reads a segment into `contents`. Returns nil if it was never finished being made, which only the last may be.

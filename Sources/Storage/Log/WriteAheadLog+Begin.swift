@@ -19,7 +19,7 @@ extension WriteAheadLog {
         try Self.make(header, [], on: disk, settings)
     }
 
-    /// What a damaged log has behind an entry that is applied, up to the first damage there. Changes nothing.
+    /// Reads a damaged log from after an applied entry up to the next damage. Changes nothing.
     package static func salvage(_ disk: any Disk, after applied: LogIndex) throws(StorageError) -> LogContents {
         try LogSalvage.read(disk, after: applied)
     }

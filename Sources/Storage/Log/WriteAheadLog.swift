@@ -5,9 +5,9 @@ package import Raft
 /// Used by one thread at a time. After an error it must not be used again, for what is on disk is not known any more;
 /// save for `.full`: then the same may be appended once more, when there is room.
 package final class WriteAheadLog {
-    /// How large segments are, and where their salt comes from.
+    /// The segment size and the source of segment salts.
     package struct Settings: Sendable {
-        /// How many bytes a segment is given when it is made.
+        /// The number of bytes preallocated for a new segment.
         package var segmentSize: Int
         /// Draws the salts.
         package var drawSalt: @Sendable () -> UInt64
@@ -26,11 +26,11 @@ package final class WriteAheadLog {
         var header: SegmentHeader
         var file: any DiskFile
         var size: Int
-        /// Where the next frame goes.
+        /// The offset for the next frame.
         var end: Int
     }
 
-    /// What is kept of the room for groups.
+    /// The maximum retained size of the scratch buffer for group commits.
     private static let scratchBytesMax = 8 << 20
 
     private let disk: any Disk
@@ -226,7 +226,7 @@ package final class WriteAheadLog {
         try self.disk.sync()
     }
 
-    /// How many segments there are.
+    /// The number of segments.
     package var segmentCount: Int { self.sealed.count + 1 }
 
     private func roll(payload: Int) throws(StorageError) {

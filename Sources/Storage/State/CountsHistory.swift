@@ -1,20 +1,20 @@
 internal import MVCC
 internal import Synchronization
 
-/// How many keys the newest states of the file have, by the transactions that made them. Who reads one that is older
-/// counts by visiting.
+/// The key counts of the file's latest states, by the transaction that committed each. Readers of an older state count
+/// by scanning.
 final class CountsHistory: Sendable {
     private struct State {
         var transaction: Int
         var counts: KeyCounts
     }
 
-    /// How many states are remembered: more than are committed while somebody begins to read.
+    /// The number of states kept: more than are committed while a reader starts.
     private static let statesMax = 16
 
     private let states = Mutex<[State]>([])
 
-    /// What is known of the state that a transaction left.
+    /// The key counts after a transaction, if known.
     func counts(of transaction: Int) -> KeyCounts? {
         self.states.withLock { states in states.last { $0.transaction == transaction }?.counts }
     }

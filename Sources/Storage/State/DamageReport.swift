@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Synchronization
 
-/// What is found damaged in a state while it is read: each piece is refused by name, and told once.
+/// The corruption found while reading a state: each damaged piece is refused by name and reported once.
 package final class DamageReport: Sendable {
     /// Something that has a checksum of its own.
     enum Piece: Hashable {
@@ -14,7 +14,7 @@ package final class DamageReport: Sendable {
         var tell: @Sendable (_ message: String) -> Void = { _ in }
     }
 
-    /// How many pieces are remembered.
+    /// The maximum number of pieces tracked.
     private static let knownMax = 1_000
 
     private let path: String

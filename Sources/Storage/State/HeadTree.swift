@@ -149,14 +149,14 @@ struct HeadTree {
         value.append(bigEndian: Checksum.of(value.span, after: Checksum.of(key.span, after: 0)))
     }
 
-    /// Whether a value ends with the checksum of the rest.
+    /// True if a value ends with a valid checksum of the rest.
     private static func isSealed(_ value: Span<UInt8>, of key: Span<UInt8>) -> Bool {
         let end = value.count - Self.checksumSize
         guard end >= 0 else { return false }
         return Checksum.of(value.extracting(0..<end), after: Checksum.of(key, after: 0)) == value.bigEndian32(at: end)
     }
 
-    /// What is stored of a key outside of buckets; nil if it is not what was written.
+    /// Decodes the head of a key stored outside of buckets; nil if it is corrupt.
     private static func head(_ value: Span<UInt8>, of key: Span<UInt8>) -> KeyHead? {
         if value.count == KeyHead.encodedSize { return KeyHead(value) }
         guard value.count == KeyHead.encodedSize + Self.checksumSize else { return nil }

@@ -32,7 +32,7 @@ extension KeyspaceView {
         }
     }
 
-    /// What is stored of each member that takes part or ever did, by identifier; of removed ones, nothing.
+    /// The records of all current and former members, by ID; empty for removed ones.
     package func memberRecords() throws(StorageError) -> [(id: NodeID, record: [UInt8])] {
         var records: [(id: NodeID, record: [UInt8])] = []
         let failure = self.transaction.visit(self.trees.members, from: []) { key, value in

@@ -23,7 +23,7 @@ extension KeyspaceView {
         return found
     }
 
-    /// Whether a piece that was found damaged still is.
+    /// True if a piece that was found damaged still is.
     fileprivate func isDamaged(_ piece: DamageReport.Piece) -> Bool {
         do throws(MVCCError) {
             switch piece {
@@ -38,7 +38,7 @@ extension KeyspaceView {
 }
 
 extension StateFile {
-    /// Whether anything that was found damaged still is; what was written anew or compacted away since does not count.
+    /// True if any known damage remains; data rewritten or compacted since does not count.
     package func isDamaged() -> Bool {
         let pieces = self.damage.pieces
         guard !pieces.isEmpty, let view = try? self.view() else { return !pieces.isEmpty }

@@ -14,7 +14,7 @@ package class KeyspaceView: KeyspaceReader {
     package var currentRevision: Int64 { self.numbers.currentRevision }
     package var compactRevision: Int64 { self.numbers.compactRevision }
 
-    /// How many keys exist in this view, unless so much was committed since it began that nobody remembers.
+    /// The key counts of this view; nil if later commits have pushed them out of the history.
     package var counts: KeyCounts? { self.history.counts(of: self.transaction.id) }
 
     init(
@@ -41,15 +41,15 @@ package class KeyspaceView: KeyspaceReader {
         }
     }
 
-    /// Whether all that was looked at could be read: if not, bytes that were shown before may be gone by now.
+    /// True if no read has failed; otherwise bytes returned earlier may be gone by now.
     package var isIntact: Bool { self.transaction.isIntact }
 
-    /// How many keys are known, deleted ones too until a compaction forgets them.
+    /// The number of keys, including tombstones that are not compacted yet.
     package func keyCount() throws(StorageError) -> Int {
         try self.transaction.count(self.trees.heads)
     }
 
-    /// How many changes of keys are kept.
+    /// The number of key revisions retained.
     package func recordCount() throws(StorageError) -> Int {
         try self.transaction.count(self.trees.records)
     }

@@ -15,8 +15,8 @@ enum RecordChecksum {
         record[Self.place.lowerBound + 2] = UInt8(truncatingIfNeeded: sum)
     }
 
-    /// Whether a record is as it was written. Of one without a checksum only the beginning is looked at: its key, which
-    /// is the protobuf's first field.
+    /// True if a record's checksum matches. For one without a checksum only the beginning is checked: its key, the
+    /// first protobuf field.
     static func holds(for record: Span<UInt8>, at revision: Revision) -> Bool {
         guard record.count > RevisionRecord.headerSize else { return false }
         let stored = record.bigEndian32(at: Self.place.lowerBound - 1) & 0xFF_FFFF

@@ -7,7 +7,7 @@ package struct StateCopy: Sendable {
     package let path: String
     /// The last log entry that the state contains.
     package let applied: (index: LogIndex, term: Term)
-    /// Who took part at that entry; nil for a sole member that never had another.
+    /// The membership as of that entry; nil for a sole member that never had a peer.
     package let membership: Membership?
 }
 

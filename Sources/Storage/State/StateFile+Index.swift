@@ -37,7 +37,7 @@ extension StateFile {
 }
 
 extension StorageError {
-    /// What went wrong below MVCC, or what it found damaged.
+    /// Converts an MVCC error: to its underlying storage error, or else to corruption.
     init(_ error: MVCCError) {
         self = (error.cause as? StorageError) ?? StorageError(.corrupt, error.message)
     }

@@ -5,7 +5,7 @@ package import Raft
 extension StateFile {
     private static let chunkBytes = 1 << 20
 
-    /// Whether the file at a path is the state of a member.
+    /// True if the file at the path is a member's state file.
     package static func isState(at path: String) throws(StorageError) -> Bool {
         try LMDBMeta.begins(ForeignFile.open(path))
     }

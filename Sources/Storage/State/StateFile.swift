@@ -6,13 +6,13 @@ internal import MVCC
 /// power cut leaves is not, so the newest `Checkpoint` is gone back to. Either way the log brings the state up to date.
 package final class StateFile: Sendable {
     static let dataName = "state.mdb"
-    /// What is set aside because it has no checkpoint.
+    /// The name of a state file that is set aside because it has no checkpoint.
     package static let unfinishedName = "state.mdb.unfinished"
     static let treesMax = 16
 
     let environment: LMDBEnvironment
     let trees: StateTrees
-    /// What is found damaged while it is read.
+    /// The corruption found during reads.
     package let damage: DamageReport
     private let history = CountsHistory()
     private let disk: PosixDisk
@@ -80,18 +80,18 @@ package final class StateFile: Sendable {
         try Checkpoint(of: self.environment, view: self.view(), disk: self.disk, order: self.checkpointOrder)
     }
 
-    /// Whether a state that has no checkpoint was set aside.
+    /// True if a state file without a checkpoint was set aside.
     package var hasUnfinished: Bool { (try? self.disk.names().contains(Self.unfinishedName)) ?? false }
 
-    /// Where it is.
+    /// The file's path.
     package var path: String { self.environment.path }
 
-    /// How many bytes the file takes.
+    /// The file size in bytes.
     package func size() throws(StorageError) -> Int {
         try self.environment.size()
     }
 
-    /// How many of its bytes hold something.
+    /// The number of bytes in use.
     package func sizeInUse() throws(StorageError) -> Int {
         try self.environment.size() - self.environment.read().freeSize()
     }

@@ -1,7 +1,7 @@
 internal import MVCC
 package import Raft
 
-/// What the state knows beside keys and leases; stored as one value of five big-endian numbers of 8 bytes.
+/// The state's metadata beside keys and leases; stored as one value of five 8-byte big-endian integers.
 ///
 /// The last one is the term, of which there are never so many that it needs more than 4 bytes. The 4 before these are
 /// the CRC-32C of the value without them; 0 where an older version wrote it.

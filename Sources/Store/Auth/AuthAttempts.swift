@@ -1,5 +1,5 @@
-/// How often something is tried again that was refused because users changed meanwhile. Each time another change came
-/// first: whoever makes many, one after the other, is answered before those whose requests they overtook.
+/// The retry budget for a request refused for a stale auth revision. Each retry means that another change came first: a
+/// client that makes many in a row is answered before the requests they overtook.
 struct AuthAttempts: Sendable {
     private var left = 100
 

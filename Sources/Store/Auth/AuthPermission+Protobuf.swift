@@ -2,7 +2,7 @@ internal import MVCC
 internal import Wire
 
 extension AuthPermission {
-    /// What a client wants to grant.
+    /// Converts the permission from a client's grant request.
     init(_ permission: EtcdAuth.Permission) throws(StoreError) {
         guard let number = UInt8(exactly: permission.permType.rawValue), let kind = Kind(rawValue: number) else {
             throw StoreError(AuthRefusal.invalidManagement)

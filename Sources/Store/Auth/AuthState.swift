@@ -21,13 +21,13 @@ final class AuthState: Sendable {
         self.values = Mutex(Values(book: book, tokens: TokenTable(timeToLive: configuration.tokenTimeToLive)))
     }
 
-    /// Whether requests need a user.
+    /// True if authentication is enabled, so that requests need a user.
     var isEnabled: Bool { self.enabled.load(ordering: .acquiring) }
 
     /// Users and roles.
     var book: AuthBook { self.values.withLock { $0.book } }
 
-    /// Whose a token is; nil if this member does not know it.
+    /// The user of a token; nil if this member does not know the token.
     func stamp(token: String) -> AuthStamp? {
         let now = self.clock.now()
         return self.values.withLock { $0.tokens.use(token, revision: $0.book.revision, now: now) }

@@ -15,7 +15,7 @@ enum Bcrypt {
         }
     }
 
-    /// Whether the hash was made of the password.
+    /// True if the password matches the hash.
     static func matches(_ password: String, hash: [UInt8]) -> Bool {
         guard !hash.isEmpty, !hash.contains(0) else { return false }
         let setting = hash.map { CChar(bitPattern: $0) } + [0]

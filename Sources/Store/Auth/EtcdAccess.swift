@@ -1,11 +1,11 @@
 internal import RPC
 internal import Wire
 
-/// What of etcd's services is for whom, once authentication is enabled.
+/// Access control for etcd's services, once authentication is enabled.
 struct EtcdAccess: Sendable {
     let member: StoreMember
 
-    /// What everybody may call, and what looks itself at who calls.
+    /// The methods that are open to everybody or do their own authorization.
     private static let open: Set<String> = [
         Etcd.KVService.range.path, Etcd.KVService.put.path, Etcd.KVService.deleteRange.path, Etcd.KVService.txn.path,
         Etcd.KVService.compact.path, Etcd.WatchService.watch.path, Etcd.LeaseService.leaseGrant.path,

@@ -2,7 +2,7 @@ internal import Synchronization
 
 /// Hashes passwords on threads of their own: it takes its time by intent.
 final class Passwords: Sendable {
-    /// How many are hashed at a time; more are refused.
+    /// The maximum number of concurrent hash operations; more are refused.
     private static let workMax = 64
 
     private let cost: Int
@@ -12,7 +12,7 @@ final class Passwords: Sendable {
         self.cost = cost
     }
 
-    /// What is kept of a password.
+    /// Returns the bcrypt hash to store for a password.
     func hash(_ password: String) async throws -> [UInt8] {
         let cost = self.cost
         guard let hash = try await self.run({ Bcrypt.hash(password, cost: cost) }) else {
@@ -21,7 +21,7 @@ final class Passwords: Sendable {
         return hash
     }
 
-    /// Whether the hash was made of the password.
+    /// True if the password matches the hash.
     func matches(_ password: String, _ hash: [UInt8]) async throws -> Bool {
         try await self.run { Bcrypt.matches(password, hash: hash) }
     }

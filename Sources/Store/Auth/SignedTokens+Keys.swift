@@ -1,7 +1,7 @@
 internal import JWTKit
 
 extension SignedTokens {
-    /// What a member has of a pair of keys.
+    /// The half of a key pair that a member holds, private or public.
     private enum Half<Private, Public> {
         case signing(Private)
         case verifying(Public)

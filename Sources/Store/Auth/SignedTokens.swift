@@ -4,7 +4,7 @@ internal import MVCC
 /// Tokens that say themselves whose they are, signed by a key that the members share: JSON Web Tokens with etcd's
 /// claims.
 package struct SignedTokens: Sendable {
-    /// How tokens are signed.
+    /// The JWT signing algorithm.
     package enum Method: String, Sendable, CaseIterable {
         case rs256 = "RS256"
         case rs384 = "RS384"
@@ -20,7 +20,7 @@ package struct SignedTokens: Sendable {
         case hs512 = "HS512"
         case edDSA = "EdDSA"
 
-        /// Whether signing and verifying take the same key.
+        /// True for HMAC, which signs and verifies with the same key.
         package var isSymmetric: Bool { self == .hs256 || self == .hs384 || self == .hs512 }
 
         /// The keys it takes.
@@ -89,7 +89,7 @@ package struct SignedTokens: Sendable {
         }
     }
 
-    /// Whose a token is, and for how long still; nil if it is none of ours or over.
+    /// Verifies a token and returns its user and remaining lifetime; nil if it is not ours or has expired.
     func verify(_ token: String) async -> (AuthStamp, Duration)? {
         guard token.utf8.count <= Self.sizeBytesMax else { return nil }
         do {

@@ -1,12 +1,12 @@
-/// How a member lets users in, once authentication is enabled. All members are to be set up alike.
+/// A member's authentication settings, used once authentication is enabled. They should be the same on all members.
 package struct StoreAuthConfiguration: Sendable {
-    /// How the cost of a password's hash grows: by two with each step.
+    /// The bcrypt cost of password hashes; each step doubles the work.
     package var bcryptCost = 10
-    /// How long a token of the store's own is good after its last use.
+    /// The TTL of the store's own simple tokens, from their last use.
     package var tokenTimeToLive = Duration.seconds(300)
     /// Signed tokens in place of the store's own; nil: none.
     package var signedTokens: SignedTokens?
-    /// Whether who has no token is the user that the client's certificate names.
+    /// True if a client without a token is authenticated by its certificate's Common Name.
     package var trustsCommonNames = false
 
     /// bcrypt's bounds, as etcd has them.

@@ -6,7 +6,7 @@ internal import Transport
 
 // Who asks, and whether they may. What this process does with its own member is nobody's request and is not asked.
 extension StoreMember {
-    /// Who makes a call, as far as this member knows by now; nil: the call does not say.
+    /// The caller's identity, as far as this member knows it yet; nil if the call has no credentials.
     ///
     /// Throws if it has a token that is not known, which `learn` may help with.
     func stamp(of context: RPCContext) throws(StoreError) -> AuthStamp? {
@@ -26,7 +26,7 @@ extension StoreMember {
         }
     }
 
-    /// Whether nothing more can be found out about who makes a call.
+    /// True if identifying the caller needs no further lookup.
     func knows(_ context: RPCContext) -> Bool {
         do {
             _ = try self.stamp(of: context)
@@ -36,7 +36,7 @@ extension StoreMember {
         }
     }
 
-    /// Who makes a call, once this member has found out about a token that another one gave or that is signed.
+    /// The caller's identity, after resolving a token that is signed or was issued by another member.
     func identify(_ context: RPCContext) async throws -> AuthStamp? {
         do {
             return try self.stamp(of: context)

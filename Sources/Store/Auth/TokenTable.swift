@@ -2,7 +2,7 @@ internal import MVCC
 
 /// The tokens a member knows. Time is a duration since some fixed moment that never runs backwards.
 struct TokenTable: Sendable {
-    /// How many are kept; beyond it the one that would lapse first makes room.
+    /// The maximum number of tokens; beyond it the one closest to expiry is evicted.
     private static let countMax = 100_000
 
     private struct Entry {
@@ -31,7 +31,7 @@ struct TokenTable: Sendable {
         self.entries[token] = Entry(user: stamp.user, revision: stamp.revision, deadline: deadline)
     }
 
-    /// Whose a token is; nil if it is none, or none any more.
+    /// The user of a token; nil if the token is unknown or no longer valid.
     mutating func use(_ token: String, revision: UInt64, now: Duration) -> AuthStamp? {
         guard let entry = self.entries[token] else { return nil }
         guard entry.deadline > now else {

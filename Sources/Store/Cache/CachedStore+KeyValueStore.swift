@@ -35,7 +35,7 @@ extension CachedStore: KeyValueStore {
         }
     }
 
-    /// What the copy says; nil if it has not come as far as `newest`, or lacks a write of ours.
+    /// Answers from the cache; nil if it has not reached `newest`, or lacks one of our writes.
     private func ask<Answer>(
         _ range: KeyRange,
         at revision: Int64,

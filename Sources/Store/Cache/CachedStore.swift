@@ -16,7 +16,7 @@ package final class CachedStore: Sendable {
     }
 
     private static let pauseAfterFailure = Duration.milliseconds(200)
-    /// How often the copy is brought up to the store's revision while nothing changes in it.
+    /// The interval at which an idle cache is advanced to the store's revision.
     private static let progressInterval = Duration.seconds(5)
 
     let base: any KeyValueStore
@@ -111,7 +111,7 @@ package final class CachedStore: Sendable {
 }
 
 extension KeyRange {
-    /// Whether a range that begins in this one ends in it.
+    /// True if a range that starts within this one also ends within it.
     fileprivate func reachesEnd(of range: KeyRange) -> Bool {
         switch (self.end, range.end) {
         case (.unbounded, _), (_, .single): true

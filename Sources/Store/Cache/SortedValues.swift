@@ -10,7 +10,7 @@ struct SortedValues: Sendable {
     /// None is empty.
     private var blocks: [[StoredValue]] = []
 
-    /// Where the first value lies that does not come before a key.
+    /// The lower bound of a key: the position of the first value not before it.
     private func place(of key: [UInt8]) -> Place {
         let block = self.blocks.partitionPoint { $0.last?.key.lexicographicallyPrecedes(key) ?? true }
         guard block < self.blocks.count else { return (block, 0) }
@@ -66,7 +66,7 @@ struct SortedValues: Sendable {
         return found
     }
 
-    /// How many values lie in a range.
+    /// The number of values in a range.
     func count(in range: KeyRange) -> Int {
         let first = self.place(of: range.start)
         let end: Place

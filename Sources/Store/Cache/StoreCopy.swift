@@ -1,18 +1,18 @@
 internal import MVCC
 
-/// What a store holds in a range, as of a revision, and what changed there of late.
+/// A cache of a store's key range as of a revision, with its recent changes.
 struct StoreCopy: Sendable {
     /// Changes as they came do not follow each other.
     struct Disorder: Error {}
 
-    /// How much of what changed is kept.
+    /// The limits of the retained change history.
     private static let windowBytes = 32 << 20
     private static let windowRevisions = 100_000
 
-    /// What may be asked of it.
+    /// The cached key range.
     let range: KeyRange
     private(set) var revision: Int64
-    /// What was before it is not told any more.
+    /// The compact revision; earlier revisions are no longer served.
     private(set) var compactRevision: Int64 = 0
     private var values: SortedValues
     /// Those who watch it here. It knows of every change by the time that the copy has it.
@@ -55,7 +55,7 @@ struct StoreCopy: Sendable {
         self.compactRevision = max(self.compactRevision, revision)
     }
 
-    /// What `KeyValueStore.list` returns, if that is known here.
+    /// The result of `KeyValueStore.list`, if the cache can answer it.
     /// - Parameter revision: nil: the copy's.
     func page(_ range: KeyRange, limit: Int, at revision: Int64? = nil) -> ListPage? {
         let revision = revision ?? self.revision
@@ -70,7 +70,7 @@ struct StoreCopy: Sendable {
         return ListPage(values: values, revision: revision, more: values.count < self.count(range, past))
     }
 
-    /// What `KeyValueStore.count` returns, if that is known here.
+    /// The result of `KeyValueStore.count`, if the cache can answer it.
     /// - Parameter revision: nil: the copy's.
     func count(_ range: KeyRange, at revision: Int64? = nil) -> Int? {
         self.past(of: range, at: revision ?? self.revision).map { self.count(range, $0) }

@@ -9,7 +9,7 @@ final class EtcdEndpoints: Sendable {
     private let clients: [GRPCClient]
     private let transports: [HTTPClient]
     private let current = Mutex(0)
-    /// Whether a server's word on progress can be relied on, by its number, once it was asked for its version.
+    /// The reliability of each server's progress notifications, by server number, once its version was queried.
     private let reliable = Mutex<[Int: Bool]>([:])
 
     init(_ endpoints: [HTTPEndpoint], tls: TLSClientConfiguration?, logger: Logger) throws {
@@ -18,7 +18,7 @@ final class EtcdEndpoints: Sendable {
         self.clients = self.transports.map { GRPCClient(http: $0, messageBytesMax: 1 << 30) }
     }
 
-    /// How many servers there are.
+    /// The number of etcd endpoints.
     var count: Int { self.clients.count }
 
     /// The server to use, and its number.
@@ -36,7 +36,7 @@ final class EtcdEndpoints: Sendable {
         }
     }
 
-    /// Whether a server's word on progress can be relied on; asks it for its version once.
+    /// True if a server's progress notifications are reliable; queries its version once.
     func hasReliableProgress(_ number: Int, timeout: Duration) async throws -> Bool {
         if let known = self.reliable.withLock({ $0[number] }) { return known }
         let status = try await self.clients[number].call(

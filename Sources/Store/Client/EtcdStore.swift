@@ -9,7 +9,7 @@ internal import Wire
 /// repeated only if none of them can have taken effect: of one that got no answer that is not known, so the caller is
 /// told and looks.
 package final class EtcdStore: Sendable {
-    /// How long an answer may take.
+    /// The request timeout.
     private static let patience = Duration.seconds(10)
     /// The pause after every server failed: it doubles up to the longest.
     private static let pauses = (first: Duration.milliseconds(25), longest: Duration.milliseconds(400))

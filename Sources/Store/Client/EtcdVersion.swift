@@ -13,7 +13,7 @@ struct EtcdVersion: Comparable {
         left.parts.lexicographicallyPrecedes(right.parts)
     }
 
-    /// Whether an answer to a request for progress means that every event before it was sent.
+    /// True if the response to a progress request guarantees that all earlier events were sent.
     ///
     /// Before 3.4.31 and 3.5.13 it might overtake events (etcd issue 15220), which would be lost to who believes it.
     /// The versions are those from which on Kubernetes asks for progress.

@@ -13,7 +13,7 @@ final class EtcdWatch: StoreWatchSource {
         var writer: Writer
         var watchID: Int64
         var server: Int
-        /// Whether to ask for progress, and to believe what is said of it.
+        /// True if progress notifications are requested and trusted.
         var hasReliableProgress: Bool
     }
 

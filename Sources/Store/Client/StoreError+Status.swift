@@ -1,17 +1,17 @@
 internal import RPC
 
 extension StoreError {
-    /// What a server's answer means, told by its text where etcd has one, else by its code.
+    /// Maps a server's gRPC status: by its message if that is one of etcd's, or else by its code.
     init(_ status: GRPCStatus) {
         self.init(Self.code(status), status.message, cause: status)
     }
 
-    /// Whether another server may know better.
+    /// True if a retry on another endpoint may succeed.
     var isWorthAnotherServer: Bool {
         self.code == .unavailable || self.code == .connection
     }
 
-    /// Whether the server surely did not act on the request.
+    /// True if the server certainly did not process the request.
     var wasNotSent: Bool {
         (self.cause as? GRPCStatus)?.wasNotSent == true
     }

@@ -1,12 +1,12 @@
 package import Transport
 
-/// How a member finds the others of its cluster; etcd's flags have the same names.
+/// A member's clustering configuration, for finding its peers; etcd's flags have the same names.
 package struct ClusterConfiguration: Sendable {
     /// A member that is named when a cluster is set up.
     package struct InitialMember: Hashable, Sendable {
         /// Its name.
         package var name: String
-        /// Where it listens to its peers.
+        /// The member's peer URLs.
         package var peerURLs: [String]
 
         /// A member to be.
@@ -18,21 +18,21 @@ package struct ClusterConfiguration: Sendable {
 
     /// This member's name.
     package var name: String
-    /// Where others reach this member.
+    /// The peer URLs that this member advertises.
     package var peerURLs: [String]
-    /// Where clients reach this member.
+    /// The client URLs that this member advertises.
     package var clientURLs: [String]
     /// The members that set up the cluster, this one among them; when it joins a cluster, those that it asks.
     package var initialMembers: [InitialMember]
     /// Tells clusters apart that are set up with the same addresses.
     package var token = "etcd-cluster"
-    /// Whether the cluster is set up by its initial members, or exists and was told of this member.
+    /// True if the initial members bootstrap a new cluster; false if this member was added to an existing one.
     package var isNew = true
-    /// How often a leader makes itself heard.
+    /// The leader's heartbeat interval.
     package var heartbeatInterval = Duration.milliseconds(100)
-    /// How long a member waits for a leader before it starts an election, at least.
+    /// The election timeout: the minimum wait for a leader before a member starts an election.
     package var electionTimeout = Duration.milliseconds(1000)
-    /// How this member shows itself to its peers and whom it trusts.
+    /// The peer TLS configuration: this member's client certificate and trusted CAs.
     package var tls: TLSClientConfiguration?
 
     /// A cluster of the given members.

@@ -10,7 +10,7 @@ struct ClusterDirectory: Sendable {
     /// Numbers and members as a new member must know them.
     struct Findings: Sendable {
         var identity: MemberIdentity
-        /// Who takes part from the start; nobody when the log is to tell.
+        /// The initial membership; empty if it comes from the log.
         var membership: Membership
         var members: [Etcd.Member]
 

@@ -2,7 +2,7 @@ internal import Raft
 internal import Synchronization
 internal import Wire
 
-/// Who is known to take part, with names and addresses: what the state holds, for all threads.
+/// The member list with names and URLs, as in the state, shared by all threads.
 final class MemberBook: Sendable {
     private struct State {
         var members: [NodeID: Etcd.Member] = [:]
@@ -16,12 +16,12 @@ final class MemberBook: Sendable {
         self.state.withLock { state in state.members.values.sorted { $0.id < $1.id } }
     }
 
-    /// What is known of a member; nil when it does not take part.
+    /// A member's record; nil if it is not in the cluster.
     func member(_ id: NodeID) -> Etcd.Member? {
         self.state.withLock { $0.members[id] }
     }
 
-    /// Whether the member took part once and does not any more.
+    /// True if the member was removed from the cluster.
     func isRemoved(_ id: NodeID) -> Bool {
         self.state.withLock { $0.removed.contains(id) }
     }

@@ -2,7 +2,7 @@ internal import Crypto
 internal import MVCC
 internal import Raft
 
-/// How members and clusters get their numbers, as in etcd: so every initial member finds the same ones by itself.
+/// Derives member and cluster IDs as etcd does, so that every initial member computes the same ones independently.
 enum MemberNumbers {
     /// The number of a member: a hash of its addresses, the cluster's token and, when it is added later, the time.
     static func member(peerURLs: [String], token: String, seconds: Int64? = nil) -> NodeID {

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 internal import Wire
 
-/// What a membership entry carries beside who votes: the number of the request, and all members with their addresses.
+/// The context of a membership entry, beside the voters: the request ID, and all members with their URLs.
 struct MembershipContext: Sendable {
     /// The number of the request that waits for it; 0 when nobody does.
     var request: UInt64

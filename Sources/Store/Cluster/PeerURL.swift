@@ -4,7 +4,7 @@ package import Transport
 package struct PeerURL: Hashable, Sendable {
     /// The host and port.
     package let endpoint: HTTPEndpoint
-    /// Whether it asks for TLS.
+    /// True if the URL's scheme requires TLS.
     package let isSecure: Bool
 
     /// Reads a URL; nil where etcd refuses one: another scheme, no port, or a path.

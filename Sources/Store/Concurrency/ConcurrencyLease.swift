@@ -6,7 +6,7 @@ internal import RPC
 /// waits (etcd lets go of it at once, so that a wait of more than a minute loses its place); from then on it lapses
 /// like any other that nobody renews.
 struct ConcurrencyLease: Sendable {
-    /// How long a lease lasts that is made for a call: etcd's time for sessions.
+    /// The TTL of a lease granted for a call: etcd's session TTL.
     static let timeToLive: Int64 = 60
     private static let renewalInterval = Duration.seconds(20)
 

@@ -14,7 +14,7 @@ struct PrefixQueue: Sendable {
         var revision: Int64
         /// The store's revision when the place was taken.
         var storeRevision: Int64
-        /// What the key held already; nil when it came about now.
+        /// The existing key-value; nil if the key was just created.
         var standing: KeyValue?
     }
 
@@ -64,7 +64,7 @@ struct PrefixQueue: Sendable {
         }
     }
 
-    /// Whether the place is still held, and the store's revision at which that was so.
+    /// Checks that the place is still held, and returns the store revision of the check.
     func holds(_ place: Place) async throws -> (isHeld: Bool, revision: Int64) {
         let found = try await self.read(RangeQuery(KeyRange(key: place.key)))
         return (found.values.first?.createRevision == place.revision, found.revision)
@@ -90,13 +90,13 @@ struct PrefixQueue: Sendable {
         return (succeeded, revision)
     }
 
-    /// Who is first in the line, if anybody, and the store's revision at which that was so.
+    /// The head of the queue, if any, and the store revision of the read.
     func first() async throws -> (value: KeyValue?, revision: Int64) {
         let found = try await self.read(self.firstQuery)
         return (found.values.first, found.revision)
     }
 
-    /// What happens in the line from a revision on.
+    /// Watches the queue from a revision on.
     func watch(from revision: Int64) throws -> StoreWatch {
         try self.watch(KeyRange(prefix: self.prefix), from: revision)
     }

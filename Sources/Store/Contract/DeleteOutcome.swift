@@ -1,4 +1,4 @@
-/// How `KeyValueStore.delete` ended.
+/// The result of `KeyValueStore.delete`.
 package enum DeleteOutcome: Hashable, Sendable {
     /// It is gone, as of this revision; `previous` is what it was, or has no value if that was damaged.
     case deleted(previous: StoredValue, revision: Int64)

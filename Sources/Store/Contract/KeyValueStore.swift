@@ -1,4 +1,4 @@
-/// What the API server sits on: an ordered, revisioned, watchable map of bytes with etcd's meaning of revisions.
+/// The API server's storage backend: an ordered, revisioned, watchable map of bytes with etcd's revision semantics.
 ///
 /// Three implementations: `StoreMember` (in this process), `EtcdStore` (any etcd v3 server over gRPC) and `CachedStore`
 /// (a copy in front of that). In the place of a revision, a read takes those of `ReadRevision`, too. Every method
@@ -27,7 +27,7 @@ package protocol KeyValueStore: Sendable {
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64?
 
-    /// How many keys lie in the range at `revision` (0: the newest), without reading their values.
+    /// Counts the keys in the range at `revision` (0: the latest), without reading their values.
     func count(start: [UInt8], end: [UInt8], revision: Int64) async throws -> Int64
 
     /// Stores `value` if the key's mod revision is `expectedModRevision` (0: must not exist, nil: whatever it is).
@@ -50,8 +50,8 @@ package protocol KeyValueStore: Sendable {
     /// The newest revision, linearizable.
     func currentRevision() async throws -> Int64
 
-    /// Why the store takes no writes at the moment, though it may answer reads: a full disk, or an alarm. Nil when it
-    /// takes them, and where only a write would tell.
+    /// The reason why the store currently rejects writes, though it may serve reads: a full disk or an alarm. Nil if it
+    /// accepts them, or if only a write would tell.
     var writeObstacle: String? { get }
 
     /// Forgets what is only needed to read at revisions below `revision`.

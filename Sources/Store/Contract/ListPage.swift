@@ -1,13 +1,13 @@
 /// One page of `KeyValueStore.list`.
 package struct ListPage: Hashable, Sendable {
-    /// How many bytes of values end a page that has a limit.
+    /// The total value size in bytes that ends a page with a limit.
     package static let bytesMax = 256 * 1024
 
     /// The values, in key order.
     package var values: [StoredValue]
     /// The revision the page shows: pass it on to read the following pages of the same list.
     package var revision: Int64
-    /// Whether keys of the range follow this page.
+    /// True if the range has more keys after this page.
     package var more: Bool
 
     /// A page that shows the range at `revision`.

@@ -1,4 +1,4 @@
-/// How `KeyValueStore.put` ended.
+/// The result of `KeyValueStore.put`.
 package enum PutOutcome: Hashable, Sendable {
     /// It was written, at this revision.
     case stored(revision: Int64)

@@ -1,4 +1,4 @@
-/// What `KeyValueStore.get` found.
+/// The result of `KeyValueStore.get`.
 package struct ReadOutcome: Hashable, Sendable {
     /// The value, or nil when the key does not exist at that revision.
     package var value: StoredValue?

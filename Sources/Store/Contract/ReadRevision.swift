@@ -1,4 +1,4 @@
-/// What stands in the place of a revision where none is named.
+/// Sentinel values for reads that name no specific revision.
 package enum ReadRevision {
     /// The newest state; a read of it is linearizable.
     package static let newest: Int64 = 0

@@ -25,7 +25,7 @@ extension StoreError {
         }
     }
 
-    /// Whether the disk had no room. Nothing was written then, and it may be tried again.
+    /// True if the disk was full. Nothing was written, and a retry is safe.
     var isFullDisk: Bool { (self.cause as? StorageError)?.code == .full }
 
     /// A refusal by the rules of revisions, in etcd's words.

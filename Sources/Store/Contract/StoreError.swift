@@ -1,4 +1,4 @@
-/// Why the store refused or failed.
+/// An error from the store: a rejected request or a failure.
 package struct StoreError: Error, Sendable {
     /// The kind of failure, on which callers decide.
     package enum Code: String, Sendable, CaseIterable {
@@ -48,7 +48,7 @@ package struct StoreError: Error, Sendable {
         case unhealthy
         /// The peer belongs to another cluster.
         case clusterMismatch
-        /// Who asks may not.
+        /// The caller lacks permission.
         case permissionDenied
         /// The token is none, or none any more.
         case unauthenticated
@@ -60,7 +60,7 @@ package struct StoreError: Error, Sendable {
         case stopped
         /// The data on disk is not what was written.
         case corrupt
-        /// What is stored of one key is not what was written; all else can be read.
+        /// The stored data of one key is corrupt; everything else is readable.
         case damaged
         /// The disk failed.
         case inputOutput
@@ -70,7 +70,7 @@ package struct StoreError: Error, Sendable {
 
     /// The kind of failure.
     package var code: Code
-    /// What failed, for people; for requests, etcd's own text.
+    /// The human-readable message; for requests, etcd's own text.
     package var message: String
     /// With `.compacted`: the oldest revision that can still be read.
     package var compactRevision: Int64

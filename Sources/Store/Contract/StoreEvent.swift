@@ -1,12 +1,12 @@
 /// One change of one key.
 package struct StoreEvent: Hashable, Sendable {
-    /// What happened.
+    /// The type of a watch event.
     package enum Kind: Hashable, Sendable {
         case put
         case delete
     }
 
-    /// What happened to the key.
+    /// The event type: put or delete.
     package var kind: Kind
     /// The key as it is now; of a deleted key only `key` and `modRevision` (that of the deletion) have a meaning.
     package var value: StoredValue
@@ -16,7 +16,7 @@ package struct StoreEvent: Hashable, Sendable {
     /// The revision of the change.
     package var revision: Int64 { self.value.modRevision }
 
-    /// Whether the key came into being by this change.
+    /// True if this event created the key.
     package var isCreation: Bool { self.kind == .put && self.value.createRevision == self.value.modRevision }
 
     /// A change from `previous` to `value`.

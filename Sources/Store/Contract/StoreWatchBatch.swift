@@ -1,4 +1,4 @@
-/// What a watch delivers at a time. All events of one revision come in the same batch.
+/// A batch of watch events. All events of one revision come in the same batch.
 package struct StoreWatchBatch: Hashable, Sendable {
     /// The changes, in order; none when the batch only tells progress.
     package var events: [StoreEvent]

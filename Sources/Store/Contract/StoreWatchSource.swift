@@ -1,4 +1,4 @@
-/// What stands behind a `StoreWatch`. Ends itself when its last reference goes away.
+/// The implementation behind a `StoreWatch`. Cancels itself when its last reference is released.
 package protocol StoreWatchSource: AnyObject, Sendable {
     /// The next batch, or nil after `cancel()`. Throws `StoreError`, or `CancellationError` with its task.
     func next() async throws -> StoreWatchBatch?

@@ -8,7 +8,7 @@ package struct StoredValue: Hashable, Sendable {
     package var createRevision: Int64
     /// The revision of the last change: the object's resource version.
     package var modRevision: Int64
-    /// How many times it was written since its creation; 1 for a new key.
+    /// The key's version: the number of writes since its creation; 1 for a new key.
     package var version: Int64
     /// The lease it is attached to, or 0.
     package var lease: Int64

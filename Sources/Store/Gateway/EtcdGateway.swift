@@ -125,7 +125,7 @@ struct EtcdGateway: Sendable {
         )
     }
 
-    /// What a client sends along for the method: `Authorization`, and all with the gateway's prefix.
+    /// The gRPC metadata from a request's headers: `Authorization`, and all with the gateway's prefix.
     private static func metadata(_ headers: HTTPHeaders) -> RPCMetadata {
         let prefix = "grpc-metadata-"
         var metadata = RPCMetadata()

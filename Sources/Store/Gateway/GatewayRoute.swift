@@ -3,7 +3,7 @@ internal import Wire
 
 /// A path of the gateway, and the method behind it.
 struct GatewayRoute: Sendable {
-    /// How many messages go which way; it decides how errors are told.
+    /// The method's streaming type, which decides how errors are reported.
     enum Kind: Sendable {
         case unary, serverStream, bidirectional
     }
@@ -26,7 +26,7 @@ struct GatewayRoute: Sendable {
 }
 
 extension GatewayRoute {
-    /// What stands before a path; the second is of etcd before 3.4, and still asked for.
+    /// The path prefixes; the second is from etcd before 3.4 and still in use.
     private static let prefixes = ["/v3/", "/v3beta/"]
 
     /// The route of a request's path; nil where there is none.

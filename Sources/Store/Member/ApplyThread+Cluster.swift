@@ -3,7 +3,7 @@ internal import Raft
 internal import Storage
 internal import Wire
 
-/// What the state holds of a member, in the protobuf form of `etcdserverpb.Member`; nothing once it is removed.
+/// A member's stored record, as an `etcdserverpb.Member` protobuf; empty once it is removed.
 typealias MemberRecord = (id: NodeID, record: [UInt8])
 
 // Who takes part changes by entries of the log, like everything else.
@@ -36,7 +36,7 @@ extension ApplyThread {
         return records
     }
 
-    /// Whether the command says something of a member that does not take part any more: then it comes too late.
+    /// True if the command is stale because it updates a removed member.
     func isTooLate(_ command: Command, in change: KeyspaceChange) throws -> Bool {
         guard case .setMember(let id, _) = command else { return false }
         return try !change.memberRecords().contains { $0.id.rawValue == id && !$0.record.isEmpty }

@@ -4,9 +4,9 @@ internal import Storage
 internal import Synchronization
 
 extension ApplyThread {
-    /// What a group of entries led to.
+    /// The result of applying a batch of entries.
     private struct Outcome {
-        /// How many entries it was.
+        /// The number of entries.
         var count = 0
         var results: [(proposal: Proposal?, result: CommandResult)] = []
         var records: [MemberRecord] = []

@@ -32,7 +32,7 @@ extension ApplyThread {
         }
     }
 
-    /// What does not get through is made up for by the next checkpoint.
+    /// Proposes the due lease checkpoints. The next checkpoint makes up for one that is lost.
     func checkpointLeases() {
         guard let term = self.leaseTerm else { return }
         self.context.clocks.takeCheckpoints { checkpoints in

@@ -9,7 +9,7 @@ internal import Storage
 /// wait, in this order, so that whoever has an answer sees its effect everywhere. Between groups it removes the
 /// garbage of compactions, revokes leases that lapsed and takes checkpoints of the state and of leases.
 final class ApplyThread {
-    /// What it is asked to do.
+    /// A work item for the apply thread.
     enum Item: Sendable {
         case apply([LogThread.Committed])
         /// Looks at the leases as they are after all that was applied.
@@ -26,7 +26,7 @@ final class ApplyThread {
         case makeRoom
         case stop
 
-        /// Whether it may only be done once all before it is. What is installed has all before it in it.
+        /// True if the item must wait for all earlier ones. An installed snapshot already includes them.
         fileprivate var hasPlace: Bool {
             switch self {
             case .apply, .inspectLeases, .awaitSweep, .answer: true
@@ -35,7 +35,7 @@ final class ApplyThread {
         }
     }
 
-    /// What it works on.
+    /// The apply thread's dependencies.
     struct Context {
         let id: NodeID
         let state: StateFile
@@ -58,9 +58,9 @@ final class ApplyThread {
         let logger: Logger
     }
 
-    /// How many entries one commit of the state file takes at most.
+    /// The maximum number of entries per commit of the state file.
     private static let groupMax = 2_000
-    /// How many records compaction looks at between two groups.
+    /// The number of records that compaction scans between two batches.
     static let sweepMax = 500
     /// After how long it is tried again to write what the disk had no room for.
     private static let retryInterval = Duration.milliseconds(500)
@@ -74,17 +74,17 @@ final class ApplyThread {
     let checkpoints: CheckpointKeeper
     /// The term of which this member runs the leases' clocks, once it has given every lease its time.
     var clocksTerm: Term?
-    /// Whether there may be something to do sooner than the thread waits for.
+    /// True if work may be due before the thread's current wait ends.
     var mustLook = false
-    /// What went wrong while another thread was in this one's place.
+    /// An error that occurred while another thread did this one's work.
     private var failure: StoreError?
-    /// What waits for room on the disk, and what came after it.
+    /// The items waiting for disk space, and those queued after them.
     private var backlog: [Item] = []
-    /// Whether the disk had no room when it was last written to.
+    /// True if the last write found the disk full.
     var isStalled = false {
         didSet { if oldValue != self.isStalled { self.didStall() } }
     }
-    /// Which one of the entries is being applied.
+    /// The position of the entry being applied within its batch.
     var entryUnderWay = 0
     var applied: (index: LogIndex, term: Term)
 
@@ -182,7 +182,7 @@ final class ApplyThread {
         return true
     }
 
-    /// How long it may wait for something to do.
+    /// The timeout of the thread's wait for work.
     var patience: Duration? {
         if self.isStalled { return Self.retryInterval }
         if self.sweep != nil { return .zero }

@@ -14,21 +14,21 @@ final class CheckpointKeeper {
         }
     }
 
-    /// What one commit writes to the file, about: the pages on the way to its records in every tree.
+    /// The approximate bytes written per commit: the pages on the path to its records in every tree.
     private static let commitBytes = 32 << 10
 
     private let state: StateFile
     private let inbox: Mailbox<ApplyThread.Item>
     private let threads: any StoreThreads
-    /// How much may be written to the file between two. As long as a checkpoint is kept no page is used again that was
-    /// in use since, so that the file takes as much more, all of which counts as this process's memory.
+    /// The maximum bytes written between two checkpoints. While a checkpoint is held, no page in use since then is
+    /// reused, so the file grows by that much, all of which counts as this process's memory.
     private let writtenBytesMax: Int
     /// Of entries, since the last one.
     private var bytes = 0
     private var commits = 0
     /// Of entries, between the last one and the one under way.
     private var pendingBytes = 0
-    /// How large the file was at the last one.
+    /// The file size at the last checkpoint.
     private var size: Int
     /// Up to where the log was told that it is not needed any more; nil before the first time.
     private var released: LogIndex?

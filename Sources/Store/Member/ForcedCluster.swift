@@ -45,7 +45,7 @@ struct ForcedCluster {
         if known == nil { try identity.store(in: self.directory) }
     }
 
-    /// Whether the log is whole, and has the entry after the applied one or ends with that.
+    /// True if the log is intact, and either has the entry after the applied one or ends at the applied one.
     private func logGoesOn(from applied: LogIndex) throws -> Bool {
         do throws(StorageError) {
             let log = try WriteAheadLog.open(self.logDisk, settings: self.settings).contents

@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// Whether there is a leader, for requests that ask for one: a look costs a load of one byte.
+/// A has-leader flag for requests that require a leader; checking it is a one-byte load.
 ///
 /// Fed by the log's thread. Streams learn of a leader's loss only once none was there for some time, as in etcd: it is
 /// cheaper for all to wait for a new one than to come again.
@@ -19,7 +19,7 @@ final class LeaderPresence: Sendable {
     private let isThere = Atomic(false)
     private let state = Mutex(State())
 
-    /// Whether a leader is known now.
+    /// True if a leader is currently known.
     var hasLeader: Bool { self.isThere.load(ordering: .relaxed) }
 
     func update(hasLeader: Bool) {

@@ -1,12 +1,12 @@
 internal import MVCC
 internal import Synchronization
 
-/// When leases lapse, for all threads: keep-alives touch nothing else.
+/// Lease expiry times, shared by all threads: keep-alives touch nothing else.
 final class LeaseClocks: Sendable {
-    /// How many lapsed leases are revoked at a time.
+    /// The maximum number of expired leases revoked at a time.
     private static let lapsedMax = 1_000
 
-    /// How many leases are in a checkpoint at most: etcd's number.
+    /// The maximum number of leases per checkpoint, as in etcd.
     private static let checkpointsMax = 1_000
 
     private let machine: Mutex<LeaseMachine>
@@ -62,7 +62,7 @@ final class LeaseClocks: Sendable {
         self.machine.withLock { $0.didEnd(checkpoint, of: id) }
     }
 
-    /// How long nothing lapses and no checkpoint is due; nil when nothing ever will.
+    /// The time until the next lease expiry or checkpoint; nil if there is none.
     func untilNextDeadline() -> Duration? {
         let now = self.clock.now()
         return self.machine.withLock { $0.nextDeadline }.map { max(.zero, $0 - now) }

@@ -1,7 +1,7 @@
 internal import Raft
 internal import Storage
 
-/// What a member's disk holds when it starts, log and state made to agree.
+/// A member's log and state as loaded from disk at startup, reconciled with each other.
 struct LogAndState {
     let contents: LogContents
     let numbers: StateNumbers
@@ -46,7 +46,7 @@ struct LogAndState {
 }
 
 extension LogContents {
-    /// Whether the log has the entry, or has let go of it.
+    /// True if the log contains the entry or has compacted it.
     fileprivate func holds(_ entry: (index: LogIndex, term: Term)) -> Bool {
         if entry.index < self.base.index { return true }
         if entry.index == self.base.index { return entry.term == self.base.term }

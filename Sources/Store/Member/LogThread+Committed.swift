@@ -6,7 +6,7 @@ extension LogThread {
     struct Committed: Sendable {
         var entry: LogEntry
         var proposal: Proposal?
-        /// Who waits for the change of membership that the entry makes.
+        /// The request waiting for this entry's membership change.
         var membershipRequest: MembershipRequest?
 
         func fail(_ error: StoreError) {

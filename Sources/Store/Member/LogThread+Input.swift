@@ -68,7 +68,7 @@ extension LogThread {
         if self.unwritten?.ready.snapshot == nil { self.context.snapshots.remove(snapshot) }
     }
 
-    /// What waited for a leader is tried again.
+    /// Retries the requests that were waiting for a leader.
     func retryWithLeader() {
         guard self.node.leader != nil else { return }
         for (proposal, deadline) in self.waiting.takePostponed() { self.propose(proposal, deadline: deadline) }

@@ -1,16 +1,16 @@
 internal import Raft
 
 extension LogThread {
-    /// Whether nobody else takes part: then there is nobody to hear or to wait for.
+    /// True in a single-member cluster, with no peer to hear from or wait for.
     var isAlone: Bool { self.node.membership.all == [self.node.id] }
 
-    /// Whether nothing ever comes about by the passing of time.
+    /// True if nothing depends on Raft ticks.
     var needsNoTicks: Bool {
         self.isAlone && self.node.isLeader && self.transfer == nil && !self.waiting.hasPostponed && self.reads.isEmpty
             && !self.membershipChanges.hasPostponed
     }
 
-    /// How long it may wait for something to do.
+    /// The timeout of the thread's wait for work: the time until the next tick.
     var untilNextTick: Duration? {
         self.needsNoTicks && self.unwritten == nil ? nil : max(.zero, self.nextTick - self.context.clock.now())
     }

@@ -9,7 +9,7 @@ internal import Synchronization
 ///
 /// `run` is nothing but one `turn` after another, so that a simulation can take its place.
 final class LogThread {
-    /// What it is asked to do.
+    /// A work item for the log thread.
     enum Item: Sendable {
         case propose(Proposal)
         case read(id: UInt64, PendingAnswer<Void>)
@@ -29,7 +29,7 @@ final class LogThread {
         case stop
     }
 
-    /// What it works on.
+    /// The log thread's dependencies.
     struct Context {
         let inbox: Mailbox<Item>
         let outbox: Mailbox<ApplyThread.Item>
@@ -47,7 +47,7 @@ final class LogThread {
 
     /// A group of up to so many entries is applied in less time than it takes to wake a thread for it, about.
     static let inPlaceMax = 32
-    /// How long proposals and reads may take: etcd's time for requests, with two election timeouts.
+    /// The timeout for proposals and reads: etcd's request timeout, including two election timeouts.
     private static let patience = Duration.seconds(7)
     /// After how long it is tried again to write what the disk had no room for.
     static let retryInterval = Duration.milliseconds(500)
@@ -63,7 +63,7 @@ final class LogThread {
     var transfer: (target: NodeID, answer: PendingAnswer<Void>, deadline: Duration)?
     var nextTick: Duration
     var hasStopped = false
-    /// What waits for room on the disk, and when to try again. Until it is written nothing else is done, as if the disk
+    /// The `Ready` waiting for disk space, and its retry time. Until it is written nothing else is done, as if the disk
     /// were slow.
     var unwritten: (ready: Ready, retryAt: Duration)?
     var handedOut: LogIndex

@@ -1,15 +1,15 @@
 internal import Dispatch
 internal import Synchronization
 
-/// What other threads and tasks hand to one thread. Putting in never blocks; taking out waits.
+/// A queue from other threads and tasks to one consumer thread. Putting never blocks; taking waits.
 final class Mailbox<Item: Sendable>: Sendable {
     private struct State {
         var items: [Item] = []
         var isWaiting = false
         var isClosed = false
-        /// Whether another thread does the work of the one that waits.
+        /// True if another thread is doing the waiting consumer's work.
         var isBorrowed = false
-        /// Whether the thread that waits is to look for itself, once nobody is in its place any more.
+        /// True if the waiting consumer must wake up once no other thread is doing its work.
         var isCalled = false
     }
 
@@ -89,7 +89,7 @@ final class Mailbox<Item: Sendable>: Sendable {
         self.state.withLock { $0.isWaiting = $0.isWaiting || ($0.items.isEmpty && !$0.isClosed && !$0.isCalled) }
     }
 
-    /// Whether nothing is there to be taken.
+    /// True if no items are queued.
     var isEmpty: Bool { self.state.withLock { $0.items.isEmpty } }
 
     /// Accepts no more items; what is there can still be taken.

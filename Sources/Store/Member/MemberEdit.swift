@@ -8,7 +8,7 @@ enum MemberEdit: Sendable {
     case promote(NodeID)
     case update(NodeID, peerURLs: [String])
 
-    /// What the rules look at.
+    /// The cluster state that a membership change is validated against.
     struct Situation {
         var members: [Etcd.Member]
         var membership: Membership
@@ -17,16 +17,16 @@ enum MemberEdit: Sendable {
         /// Members that the leader hears.
         var active: Set<NodeID>
         var isRemoved: (NodeID) -> Bool
-        /// How much of the leader's log each member has, 0 to 1.
+        /// The fraction of the leader's log that each member has, 0 to 1.
         var share: (NodeID) -> Double
     }
 
-    /// How many learners there may be: etcd's default.
+    /// The maximum number of learners: etcd's default.
     private static let learnersMax = 1
-    /// How much of the log a learner must have to be promoted: etcd's number.
+    /// The fraction of the log that a learner needs for promotion, as in etcd.
     private static let shareMin = 0.9
 
-    /// What the membership is after it. Throws where etcd refuses.
+    /// Returns the membership after the change. Throws where etcd refuses.
     func apply(to situation: Situation) throws(StoreError) -> (membership: Membership, members: [Etcd.Member]) {
         var members = situation.members
         switch self {

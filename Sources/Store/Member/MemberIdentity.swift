@@ -1,8 +1,8 @@
 internal import MVCC
 internal import Storage
 
-/// Who a member is: found once, kept in a file of its own in the data directory: the member's number, the cluster's,
-/// 8 bytes each, and the CRC-32C of both, which older versions did not write. All big-endian.
+/// A member's identity, determined once and kept in its own file in the data directory: member ID and cluster ID, 8
+/// bytes each, and the CRC-32C of both, which older versions did not write. All big-endian.
 struct MemberIdentity: Hashable, Sendable {
     private static let name = "identity"
     private static let size = 20
@@ -20,7 +20,7 @@ struct MemberIdentity: Hashable, Sendable {
         MemberIdentity(member: .random(in: 1 ... .max), cluster: .random(in: 1 ... .max))
     }
 
-    /// Whether a directory is that of a member.
+    /// True if the directory is a member's data directory.
     static func isThere(in disk: PosixDisk) throws(StorageError) -> Bool { try disk.names().contains(Self.name) }
 
     /// Reads the identity; nil in a directory that has none yet.

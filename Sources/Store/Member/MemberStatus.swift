@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 internal import Synchronization
 
-/// What is known of the member at a glance, by any thread.
+/// The member's status, readable from any thread.
 final class MemberStatus: Sendable {
     /// The numbers.
     struct Values: Sendable {
@@ -12,30 +12,29 @@ final class MemberStatus: Sendable {
         /// The term of the last entry that is applied.
         var appliedTerm = Term(0)
         var role = RaftNode.Role.follower
-        /// Who leads in this term, if known.
+        /// The leader of this term, if known.
         var leader: NodeID?
-        /// Whether it is the only voter and leads.
+        /// True if the member is the leader and the only voter.
         var isSole = false
         var isLearner = false
-        /// How often it saw another leader than before.
+        /// The number of leader changes seen.
         var leaderChanges = 0
-        /// Why the member does not work any more.
+        /// The fatal error that stopped the member.
         var failure: StoreError?
-        /// Whether the state has reached the size it may have.
+        /// True if the state has reached its quota.
         var isFull = false
-        /// Whether the disk has no room for what is to be written to the log, or to the state. Until it has, nothing is
-        /// written.
+        /// True if a full disk stalls writes to the log, or to the state. Nothing is written until there is space.
         var isLogStalled = false
         var isStateStalled = false
-        /// Whether an alarm says that some member's state is full.
+        /// True if a NOSPACE alarm is active: some member's state is full.
         var hasSpaceAlarm = false
-        /// Whether an alarm says that members' states differ.
+        /// True if a CORRUPT alarm is active: members' states differ.
         var isCorrupt = false
 
         var isDiskFull: Bool { self.isLogStalled || self.isStateStalled }
         var isLeader: Bool { self.role == .leader }
 
-        /// Why a command makes no sense now, if so.
+        /// The error with which a command is currently rejected, if any.
         func refusal(of command: Command) -> StoreError? {
             if let failure = self.failure { return failure }
             if self.isDiskFull { return StoreError(MVCCError(.noSpace, "the disk is full")) }
@@ -46,12 +45,12 @@ final class MemberStatus: Sendable {
             return StoreError(MVCCError(.noSpace, "a state is full"))
         }
 
-        /// Whether all that was ever acknowledged is applied here: true of a sole member, once it has applied an entry
-        /// of its own term and with it all before.
+        /// True if every acknowledged write is applied here. That holds for a sole member once it has applied an entry
+        /// of its own term, and with it all earlier ones.
         var seesEverything: Bool { self.isSole && self.appliedTerm == self.term }
     }
 
-    /// What few ask for, apart from the numbers that every request looks at.
+    /// Rarely read status, kept apart from the values that every request reads.
     private struct Notes {
         var alarms = AlarmBook()
         var downgrade: String?
@@ -59,9 +58,9 @@ final class MemberStatus: Sendable {
 
     private let values = Mutex(Values())
     private let notes = Mutex(Notes())
-    /// What is counted.
+    /// The member's metrics.
     let metrics = StoreMetrics()
-    /// Whether there is a leader, for requests that ask for one.
+    /// The has-leader flag, for requests that require a leader.
     let leaderPresence = LeaderPresence()
 
     var now: Values { self.values.withLock { $0 } }
@@ -76,10 +75,10 @@ final class MemberStatus: Sendable {
     var isFull: Bool { self.values.withLock { $0.isFull } }
     var isDiskFull: Bool { self.values.withLock { $0.isDiskFull } }
 
-    /// Whether the member leads, and in that term.
+    /// True if the member is the leader in that term.
     func leads(in term: Term) -> Bool { self.values.withLock { $0.isLeader && $0.term == term } }
 
-    /// Why a command makes no sense now, if so.
+    /// The error with which a command is currently rejected, if any.
     func refusal(of command: Command) -> StoreError? { self.values.withLock { $0.refusal(of: command) } }
 
     /// Takes over what the node says of itself, save for what others report.

@@ -1,18 +1,19 @@
 internal import Storage
 
-/// What a member stands on, so that a simulation can take the place of disk, network and threads.
+/// A member's injectable dependencies, so that a simulation can replace disk, network and threads.
 struct MemberSurroundings: Sendable {
-    /// Where the log is kept; nil: in the data directory.
+    /// The disk for the write-ahead log; nil: the data directory.
     var logDisk: (any Disk)?
-    /// Whether the machine was not restarted since the state was written; see `StateFile`.
+    /// True if the machine has not rebooted since the state was written; see `StateFile`.
     var trustsMemory = true
     /// Throws `.full` when the disk is to have no room for what the state is about to write.
     var checkRoom: @Sendable () throws(StorageError) -> Void = {}
-    /// Where messages to peers go; nil: over the network.
+    /// The transport for peer messages; nil: the network.
     var peers: (any PeerOutbox)?
-    /// What blocks runs here.
+    /// The threads for blocking work.
     var threads: any StoreThreads = SystemThreads()
-    /// How many applied entries the log keeps in memory for peers that are behind; those further behind get a snapshot.
+    /// The number of applied entries kept in memory for slow followers to catch up; those further behind get a
+    /// snapshot.
     var entriesKeptForPeers = 5_000
     /// The first number for proposals and reads.
     var firstNumber = UInt64.random(in: 1 ... .max)

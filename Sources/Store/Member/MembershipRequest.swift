@@ -4,7 +4,7 @@ internal import Wire
 struct MembershipRequest: Sendable {
     /// Its number among all that wait.
     let id: UInt64
-    /// What is to change.
+    /// The requested membership change.
     let edit: MemberEdit
     /// Told who takes part once the change is applied.
     let answer: PendingAnswer<[Etcd.Member]>

@@ -14,20 +14,20 @@ final class Proposal: Sendable {
 
     /// Its number among all that wait.
     let id: UInt64
-    /// What is proposed.
+    /// The proposed command.
     let command: Command
-    /// What stands in the log: the number, 8 bytes, big-endian, and the command's stored form.
+    /// The log entry's data: the proposal ID (8 bytes, big-endian), then the encoded command.
     let data: [UInt8]
     /// The term in which this member must lead for it to be made; nil: whoever leads.
     let term: Term?
-    /// Whether there is still reason to propose it, asked each time that it is about to be. If not, it is let go of.
+    /// True while the proposal is still needed; checked before each attempt. If false, it is dropped.
     let isWanted: @Sendable () -> Bool
     private let waiting: Mutex<(@Sendable (Answer) -> Void)?>
 
-    /// What precedes the command in the log.
+    /// The size of the ID that precedes the command in the log.
     private static let prefixBytes = 8
 
-    /// How long the command is.
+    /// The size of the encoded command.
     var commandBytes: Int { self.data.count - Self.prefixBytes }
 
     /// `respond` is called on a thread of the store's own: it must not block.

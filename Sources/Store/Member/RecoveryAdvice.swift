@@ -4,7 +4,7 @@ internal import Storage
 /// Says what to do about a member that refuses to start because what is on its disk is damaged.
 struct RecoveryAdvice {
     let configuration: StoreMemberConfiguration
-    /// What is applied; nil if that is damaged itself.
+    /// The applied state; nil if it is damaged itself.
     let state: StateFile?
 
     /// Runs `body`; to what it throws of damage it adds the way out, and what that loses.

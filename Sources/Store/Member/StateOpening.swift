@@ -45,7 +45,7 @@ struct StateOpening {
         }
     }
 
-    /// Whether the log is whole, and that of a member that was alone from its first entry on.
+    /// True if the log is intact and belongs to a cluster that had a single member from its first entry on.
     private func logHasEverything() throws(StorageError) -> Bool {
         guard self.configuration.cluster == nil else { return false }
         do {

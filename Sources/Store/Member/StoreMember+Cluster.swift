@@ -23,7 +23,7 @@ extension StoreMember {
         if !self.logInbox.put(.read(id: self.numbers.draw(), answer)) { answer.respond(.failure(self.refusal())) }
     }
 
-    /// Whether nothing is to be waited for.
+    /// True if a linearizable read has nothing to wait for.
     var seesEverything: Bool {
         let status = self.status.now
         return status.failure == nil && status.seesEverything

@@ -128,7 +128,7 @@ extension StoreMember: KeyValueStore {
     /// etcd's limit on a request, without what gRPC adds.
     static let requestBytesMax = 1_572_864
 
-    /// How a conditional change ended.
+    /// The result of a conditional write.
     private enum ChangeResult {
         case changed(previous: StoredValue?, revision: Int64)
         case unchanged(current: StoredValue?, revision: Int64)
@@ -164,7 +164,7 @@ extension StoreMember: KeyValueStore {
         try self.operation(in: try await self.propose(command))
     }
 
-    /// What came of an operation on the keyspace.
+    /// Extracts the result of a keyspace operation.
     func operation(in result: CommandResult) throws(StoreError) -> OperationResult {
         guard case .operation(let result) = result else {
             throw StoreError(.corrupt, "the log answered with another kind of result")
@@ -197,7 +197,7 @@ extension StoreMember: KeyValueStore {
         }
     }
 
-    /// What a deletion of one key took away; nil if there was nothing. Of a damaged value only the key is known.
+    /// The value removed by a single-key delete; nil if there was none. Of a damaged value only the key is known.
     private static func deleted(_ key: [UInt8], by result: OperationResult) -> StoredValue? {
         guard case .delete(let count, let previous, _) = result, count > 0 else { return nil }
         return StoredValue(previous.first ?? KeyValue(key: key, modRevision: 0))

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Storage
 
 extension StoreMember {
-    /// How many records are looked at a time to catch up.
+    /// The number of records scanned per batch while a watch catches up.
     private static let recordsMax = 1_000
 
     /// A watch of changes that are there, or to come.

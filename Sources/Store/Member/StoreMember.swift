@@ -90,7 +90,7 @@ package final class StoreMember: Sendable {
         )
     }
 
-    /// Who the member is, if its directory does not say so yet.
+    /// Determines the member's identity, if its data directory has none yet.
     private static func findings(
         _ configuration: StoreMemberConfiguration,
         _ logger: Logger

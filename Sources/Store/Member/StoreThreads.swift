@@ -1,4 +1,4 @@
-/// Where work is done that blocks; a simulation does it in turns instead.
+/// An executor for blocking work; a simulation runs the work in turns instead.
 protocol StoreThreads: Sendable {
     /// Runs `body` beside the caller. `name` says in an error what it is for.
     func start(_ name: String, _ body: @escaping @Sendable () -> Void) throws(StoreError)

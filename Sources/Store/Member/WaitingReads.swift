@@ -13,7 +13,7 @@ struct WaitingReads {
     private var postponed: [UInt64] = []
     private var confirmed: [Confirmed] = []
 
-    /// Whether nobody waits.
+    /// True if no reads are pending.
     var isEmpty: Bool { self.asked.isEmpty && self.confirmed.isEmpty }
 
     mutating func add(_ id: UInt64, _ answer: PendingAnswer<Void>, deadline: Duration) {

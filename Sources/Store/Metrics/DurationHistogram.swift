@@ -1,8 +1,8 @@
 internal import Synchronization
 
-/// How long something took, by classes of length: etcd's, which double from a millisecond on. Counted by any thread.
+/// A latency histogram with etcd's buckets, which double from one millisecond. Any thread may record.
 final class DurationHistogram: Sendable {
-    /// What was counted.
+    /// A snapshot of the histogram's counts.
     struct Snapshot: Sendable {
         /// Upper bound of each class in seconds, and how many were in it or in a shorter one.
         var classes: [(bound: Double, count: UInt64)]

@@ -1,6 +1,6 @@
 /// Metrics in Prometheus' text form: each with its meaning and its kind before its values.
 struct MetricsText {
-    /// What kind of number it is.
+    /// The Prometheus metric type.
     enum Kind: String {
         case counter
         case gauge

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// What this process takes of the machine, as the kernel counts it; see proc(5).
+/// This process's resource usage, as the kernel accounts it; see proc(5).
 package struct ProcessUsage {
     /// Memory that is resident.
     package var residentBytes: Int
@@ -8,7 +8,7 @@ package struct ProcessUsage {
     package var virtualBytes: Int
     /// Time on processors.
     package var cpuSeconds: Double
-    /// When the process began, in seconds since 1970.
+    /// The process start time, in seconds since 1970.
     package var startSeconds: Double
 
     /// Looks at it now; nil where there is no `/proc`.

@@ -4,7 +4,7 @@ internal import Storage
 internal import Synchronization
 
 extension StoreMember {
-    /// What is known of the member, under etcd's names, as its dashboards and alerts look for them.
+    /// The member's metrics under etcd's names, which its dashboards and alerts expect.
     func metrics(calls: [GRPCMethodCounts]) throws -> String {
         var text = MetricsText()
         self.addServer(to: &text)

@@ -1,10 +1,10 @@
 internal import Synchronization
 
-/// What a member counts for `/metrics`, beside what its status says anyway. Counting is an addition without a lock.
+/// A member's counters for `/metrics`, beyond those in its status. Counting is a lock-free addition.
 final class StoreMetrics: Sendable {
-    /// How long the log's disk took to sync.
+    /// The WAL fsync latency.
     let logSync = DurationHistogram()
-    /// How long a commit of the state took.
+    /// The commit latency of the state file.
     let stateCommit = DurationHistogram()
     /// Proposals of this member that are under way or wait for a leader.
     let proposalsPending = Atomic<Int>(0)

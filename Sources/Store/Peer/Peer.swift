@@ -7,7 +7,7 @@ internal import Wire
 
 /// One other member: its address, and a stream of messages to it.
 final class Peer: Sendable {
-    /// What all peers share.
+    /// The dependencies shared by all peers.
     struct Context: Sendable {
         let cluster: UInt64
         let inbox: Mailbox<LogThread.Item>
@@ -16,12 +16,12 @@ final class Peer: Sendable {
         let logger: Logger
     }
 
-    /// How long to wait after a connection failed.
+    /// The reconnect delay after a connection failure.
     private static let pause = Duration.milliseconds(100)
-    /// How many bytes of a snapshot go in one message.
+    /// The snapshot chunk size: bytes per message.
     private static let chunkBytes = 256 << 10
     private static let callTimeout = Duration.seconds(5)
-    /// What goes with each call, so that members of other clusters are told apart.
+    /// The metadata key of the cluster ID, sent with each call to detect members of other clusters.
     static let clusterKey = "x-etcd-cluster-id"
 
     let id: NodeID

@@ -10,7 +10,7 @@ final class PeerOutgoing: Sendable {
         var isClosed = false
     }
 
-    /// How much may wait; more is dropped, as it would be on a line that is too slow.
+    /// The limits of the send queue; the excess is dropped, as on a congested link.
     private static let countMax = 10_000
     private static let bytesMax = 64 << 20
 
@@ -89,7 +89,7 @@ final class PeerOutgoing: Sendable {
 }
 
 extension RaftMessage {
-    /// What it weighs in memory, about.
+    /// The approximate size in memory.
     fileprivate var weight: Int {
         switch self.body {
         case .append(_, _, let entries, _): entries.reduce(64) { $0 + $1.weight }

@@ -27,7 +27,7 @@ struct PeerService: Sendable {
         self.registerLeaderCalls(on: router)
     }
 
-    /// What a follower asks of its leader on behalf of a client.
+    /// Registers the client calls that a follower forwards to its leader.
     private func registerLeaderCalls(on router: GRPCRouter) {
         let cluster = EtcdClusterService(member: self.member)
         self.register(StorePeer.PeerService.addMember, on: router, cluster.add)

@@ -26,7 +26,7 @@ struct EtcdFieldWriter {
         self.bytes.append(contentsOf: message)
     }
 
-    /// What precedes a message of `count` bytes.
+    /// Writes the tag and length prefix for a message of `count` bytes.
     mutating func writePrefix(_ number: UInt8, count: Int) {
         self.bytes.append(number << 3 | 2)
         self.writeVarint(UInt64(count))

@@ -91,7 +91,7 @@ struct EtcdLeaseService: Sendable {
         }
     }
 
-    /// Who may not read the keys of a lease is not told their names.
+    /// Requires read permission on a lease's keys before their names are returned.
     private func requireReading(_ keys: [[UInt8]], _ context: RPCContext) async throws {
         guard self.member.auth.isEnabled, !keys.isEmpty else { return }
         _ = try await self.member.identify(context)

@@ -9,9 +9,9 @@ internal import Synchronization
 /// The view that the values are taken from stays open meanwhile, and keeps old pages of the state from being used
 /// again. A client that takes too long gets the rest from a copy; see `letGo`.
 final class EtcdRangePieces: Sendable {
-    /// How long the view may stay open.
+    /// The maximum time that the view stays open.
     static let patience = Duration.seconds(1)
-    /// How large a piece is, unless a value is larger.
+    /// The chunk size, unless a single value is larger.
     private static let pieceBytes = 120 * 1024
 
     // SAFETY: one thread at a time uses the view and what lies in it, which is all that they ask for.

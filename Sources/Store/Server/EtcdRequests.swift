@@ -94,7 +94,8 @@ extension Transaction {
     }
 }
 
-/// What the steps of a branch change: no key twice, and no key both written and deleted, for they share one revision.
+/// The keys that a transaction branch modifies: none may be put twice, or both put and deleted, since the operations
+/// share one revision.
 private struct TouchedKeys {
     var puts: Set<[UInt8]> = []
     var deletes: [KeyRange] = []
@@ -134,7 +135,7 @@ private struct TouchedKeys {
 }
 
 extension Transaction {
-    /// Whether all its reads may be of a state that is not the newest: etcd's rule for transactions that only read.
+    /// True if all its reads are serializable and so may be stale: etcd's rule for read-only transactions.
     var isSerializable: Bool {
         (self.success + self.failure).allSatisfy { step in
             if case .range(let query) = step { query.isSerializable } else { false }

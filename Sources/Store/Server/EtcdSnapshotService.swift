@@ -7,9 +7,9 @@ internal import Wire
 
 /// The part of etcdserverpb.Maintenance that is about the whole store: Snapshot, Hash, HashKV.
 final class EtcdSnapshotService: Sendable {
-    /// How much one message carries: as much as etcd's.
+    /// The chunk size per message, the same as etcd's.
     private static let chunkBytes = 32 << 10
-    /// How many such calls may be under way; each takes a thread, and a snapshot as much disk as the store.
+    /// The maximum number of such calls at once; each takes a thread, and a snapshot as much disk as the store.
     private static let callsMax = 4
 
     private let member: StoreMember

@@ -1,13 +1,13 @@
 /// The values that a read found, where they lie in the mapped file: each is copied once, into an answer whose size is
 /// known before.
 struct EtcdStoredValues {
-    /// What precedes each of them in an answer: the field's tag and the length.
+    /// The field tag that, with the length, precedes each value in a response.
     private static let tag: UInt8 = 2 << 3 | 2
 
     // SAFETY: a record that a view has shown stays where it is in the mapped file for as long as the view is open.
     private var values: [UnsafeRawBufferPointer] = []
     private var written = 0
-    /// How many bytes they take in an answer.
+    /// The values' encoded size in a response, in bytes.
     private(set) var encodedCount = 0
 
     /// Adds a value that a view shows. The view must stay open until all are written.
@@ -16,8 +16,7 @@ struct EtcdStoredValues {
         self.encodedCount += Self.encodedCount(value.count)
     }
 
-    /// How many bytes the next values take of which there are as many as `limit` bytes hold, but at least one; 0 when
-    /// all are written.
+    /// The encoded size of the next values that fit in `limit` bytes, at least one value; 0 when all are written.
     func prefixCount(upTo limit: Int) -> Int {
         var count = 0
         for value in self.values[self.written...] {

@@ -4,7 +4,7 @@ internal import Wire
 
 /// etcdserverpb.Watch on a member: many watches on one stream.
 struct EtcdWatchService: Sendable {
-    /// How often watches that asked for it are told their progress: etcd's interval.
+    /// The progress notification interval for watches that request it, as in etcd.
     static let progressInterval = Duration.seconds(600)
 
     let member: StoreMember

@@ -13,7 +13,7 @@ internal import Wire
 final class EtcdWatchStream: Sendable {
     typealias Response = Etcd.WatchResponse
 
-    /// How many watches a stream may have.
+    /// The maximum number of watches per stream.
     private static let watchesMax = 10_000
     private static let invalidID: Int64 = -1
 
@@ -113,8 +113,8 @@ final class EtcdWatchStream: Sendable {
         }
     }
 
-    /// Why the client may not watch a range, in the words in which etcd says it; nil if it may. It is asked once: a
-    /// watch that was created goes on.
+    /// The authorization error for watching a range, in etcd's wording; nil if permitted. Checked once: an established
+    /// watch continues.
     private func refusal(of range: KeyRange) async -> String? {
         guard self.member.auth.isEnabled else { return nil }
         do {

@@ -13,7 +13,7 @@ struct HealthService: Sendable {
 }
 
 extension StoreMember {
-    /// Whether it accepts requests.
+    /// True if the member accepts requests.
     package var isHealthy: Bool {
         let values = self.status.now
         return values.failure == nil && values.leader != nil

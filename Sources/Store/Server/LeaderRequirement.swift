@@ -7,17 +7,17 @@ struct LeaderRequirement: Sendable {
     private static let key = "hasleader"
     private static let value = "true"
 
-    /// What a client sends with a call to tell the wish.
+    /// The gRPC metadata with which a client requires a leader.
     static let metadata: RPCMetadata = [Self.key: Self.value]
 
     let presence: LeaderPresence
 
-    /// Whether a request is to be refused for want of a leader.
+    /// True if the request requires a leader and there is none.
     func refuses(_ request: HTTPServerRequest) -> Bool {
         !self.presence.hasLeader && request.head.headers.first(Self.key) == Self.value
     }
 
-    /// What such a request is told.
+    /// The no-leader error for such a request.
     static var refusal: StoreError { StoreError(.unavailable, EtcdText.noLeader) }
 
     /// Runs a stream's handler; ends it if the client wants a leader and that is lost.

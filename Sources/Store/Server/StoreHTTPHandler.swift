@@ -2,7 +2,7 @@ internal import NIOCore
 internal import RPC
 internal import Transport
 
-/// What a store's client port serves: etcd's gRPC services, the same as JSON, and a few plain HTTP paths beside them.
+/// The handler for a store's client port: etcd's gRPC services, their JSON gateway, and a few plain HTTP paths.
 struct StoreHTTPHandler: HTTPHandler {
     let member: StoreMember
     let router: GRPCRouter

@@ -1,8 +1,8 @@
 internal import MVCC
 
-/// Whether a member is well, by etcd's measures and in its words.
+/// A member's health checks, with etcd's criteria and wording.
 struct StoreHealth: Sendable {
-    /// What `/livez` and `/readyz` look at.
+    /// A check of `/livez` and `/readyz`.
     enum Check: String, CaseIterable {
         case dataCorruption = "data_corruption"
         case serializableRead = "serializable_read"
@@ -11,7 +11,7 @@ struct StoreHealth: Sendable {
 
     let member: StoreMember
 
-    /// Why the member is not well, without the alarms named in `excluding`; nil when it is.
+    /// The reason why the member is unhealthy, ignoring the alarms in `excluding`; nil if it is healthy.
     func reason(excluding: [Substring], isSerializable: Bool) async -> String? {
         if let alarm = self.member.alarms.first(where: { !excluding.contains($0.kind.name[...]) }) {
             return "ALARM \(alarm.kind.name)"
@@ -22,7 +22,7 @@ struct StoreHealth: Sendable {
         }
     }
 
-    /// How checks went, one line each.
+    /// Runs the checks and reports one line for each.
     func report(_ checks: [Check], excluding: [Substring]) async -> (isGood: Bool, text: String) {
         var isGood = true
         var text = ""

@@ -5,13 +5,13 @@ package import Transport
 
 /// Serves a member to etcd v3 clients: gRPC over HTTP/2, with or without TLS.
 package final class StoreServer: Sendable {
-    /// Where and as what a member is served.
+    /// The listen addresses and serving identity of a member.
     package struct Configuration: Sendable {
-        /// Where to listen.
+        /// The listen addresses for clients.
         package var listen: [HTTPEndpoint]
         /// Certificate, key and what is asked of clients; nil for plaintext.
         package var tls: TLSServerConfiguration?
-        /// Where to listen to the other members; nowhere if there can be none.
+        /// The listen addresses for peers; empty if there can be none.
         package var listenToPeers: [HTTPEndpoint] = []
         /// Certificate, key and what is asked of peers; nil for plaintext.
         package var peerTLS: TLSServerConfiguration?

@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Wire
 
-/// What a client wants of a watch.
+/// A client's options for a watch.
 struct WatchOptions: Sendable {
     let wantsPuts: Bool
     let wantsDeletes: Bool
@@ -9,7 +9,7 @@ struct WatchOptions: Sendable {
     let mayFragment: Bool
     let wantsProgress: Bool
 
-    /// How large a fragment may be, about: etcd's limit on requests.
+    /// The approximate maximum size of a fragment: etcd's request size limit.
     private static let fragmentBytesMax = StoreMember.requestBytesMax
 
     init(_ request: Etcd.WatchCreateRequest) {

@@ -4,7 +4,7 @@ internal import Storage
 
 /// An etcd's database in a file: a snapshot, which has its SHA-256 behind it, or the file `member/snap/db` of a member.
 struct EtcdDatabase {
-    /// What the bucket `meta`, and those that need a look before the keys do, say.
+    /// A summary of the `meta` bucket, and of the others that must be read before the keys.
     struct Summary {
         /// Up to where compaction is done; 0 if there was none.
         var finishedCompaction: Int64 = 0

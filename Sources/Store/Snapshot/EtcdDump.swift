@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 internal import Storage
 
-/// What a member holds, in the buckets of an etcd's database: what etcd 3.4 and later make of it is the same store.
+/// Exports a member's data as the buckets of an etcd database, which etcd 3.4 and later load as the same store.
 ///
 /// Who takes part in the cluster is left out, as is the cluster's version: etcd's restore drops the one, and refuses a
 /// version newer than its own.

@@ -4,7 +4,7 @@ internal import Storage
 
 /// Fills an empty state with what an etcd's database holds. Everything is decoded and checked on its way.
 final class EtcdLoad {
-    /// How much is committed at a time.
+    /// The batch limits per commit.
     private static let groupRecordsMax = 5_000
     private static let groupBytesMax = 8 << 20
 

@@ -36,8 +36,8 @@ extension KeyspaceReader {
         }
     }
 
-    /// Whether nobody can ask for a record any more: it is at or below the compact revision, and so is a later change
-    /// of its key, or it is a deletion below that revision.
+    /// True if the record is compacted: it and a later change of its key are at or below the compact revision, or it is
+    /// a tombstone below that revision.
     func isCompacted(_ record: EtcdRecord) throws(MVCCError) -> Bool {
         let revision = record.key.revision
         guard revision.main <= self.compactRevision else { return false }

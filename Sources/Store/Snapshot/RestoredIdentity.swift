@@ -1,11 +1,11 @@
-/// Who the restored member is, and in what cluster. The numbers follow from it as in etcd: so members that are restored
-/// each by itself from the same snapshot find each other.
+/// The identity of the restored member and its cluster. The IDs are derived from it as in etcd, so members restored
+/// separately from the same snapshot find each other.
 package struct RestoredIdentity: Sendable {
     /// Its name.
     package var name = "default"
     /// `name=url` for every member, separated by commas.
     package var initialCluster = "default=http://localhost:2380"
-    /// What tells this cluster from another of the same members.
+    /// The initial cluster token, which distinguishes clusters with the same members.
     package var clusterToken = "etcd-cluster"
     /// Its peer URLs.
     package var peerURLs = ["http://localhost:2380"]

@@ -1,4 +1,4 @@
-/// Why a snapshot can not be read or restored. Nothing is left behind when it is thrown.
+/// An error from reading or restoring a snapshot. Nothing is left behind when it is thrown.
 package struct SnapshotError: Error, Sendable {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {
@@ -12,7 +12,7 @@ package struct SnapshotError: Error, Sendable {
         case damaged
         /// The directory to restore into is there already.
         case directoryTaken
-        /// What is asked for does not fit together.
+        /// The options are inconsistent.
         case invalidOption
         /// The file holds what can not be kept.
         case unsupported
@@ -20,7 +20,7 @@ package struct SnapshotError: Error, Sendable {
 
     /// The kind of failure.
     package var code: Code
-    /// What failed, for people; etcd's own text where it has one.
+    /// The human-readable message; etcd's own text where it has one.
     package var message: String
 
     /// A failure, described.

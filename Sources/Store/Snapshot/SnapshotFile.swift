@@ -4,7 +4,7 @@ internal import Storage
 /// go.
 struct SnapshotFile: Sendable {
     let file: any DiskFile
-    /// How many bytes it has.
+    /// The size in bytes.
     let size: Int
 
     /// Writes what a member holds by now; writes to the member go on meanwhile. Blocks for as long as that takes.

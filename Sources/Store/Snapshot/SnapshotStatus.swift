@@ -1,15 +1,15 @@
 internal import MVCC
 internal import Storage
 
-/// What `snapshot status` says about a file.
+/// The result of `snapshot status` for a file.
 package struct SnapshotStatus: Hashable, Sendable {
     /// The CRC-32C of all buckets' names, keys and values.
     package var hash: UInt32 = 0
     /// The revision of the last change.
     package var revision: Int64 = 0
-    /// How many keys all buckets have.
+    /// The number of keys in all buckets.
     package var totalKeys = 0
-    /// How many bytes the database has, without the hash behind it.
+    /// The database size in bytes, without the trailing hash.
     package var totalBytes = 0
 
     /// Examines a file; the hash behind it, if there is one, is not looked at, as in etcd.

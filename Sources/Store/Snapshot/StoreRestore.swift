@@ -4,15 +4,15 @@ internal import Storage
 
 /// Makes a member's data directory from an etcd's database.
 package struct StoreRestore: Sendable {
-    /// What was restored.
+    /// A summary of the restored data.
     package struct Summary: Hashable, Sendable {
         /// The store's revision.
         package var revision: Int64
         /// The oldest revision that can be read; 0 if nothing was ever compacted.
         package var compactRevision: Int64
-        /// How many changes of keys there are.
+        /// The number of key revisions.
         package var records: Int
-        /// How many leases there are.
+        /// The number of leases.
         package var leases: Int
     }
 
@@ -20,11 +20,11 @@ package struct StoreRestore: Sendable {
     package var path: String
     /// The directory to make.
     package var dataDirectory: String
-    /// Whether the file need not have a hash behind it, and a wrong one does no harm.
+    /// True to skip the integrity check: the trailing hash may be missing or wrong.
     package var skipsHashCheck = false
-    /// Whether users and roles are left behind, and authentication is not enabled.
+    /// True to drop users and roles and leave authentication disabled.
     package var dropsAuthentication = false
-    /// Who the member is to be.
+    /// The identity of the restored member.
     package var identity = RestoredIdentity()
 
     /// A restore of a file into a directory, with the usual options.

@@ -10,7 +10,7 @@ final class HubWatch: StoreWatchSource {
         var cursor: Int64
         var wantsProgress = false
         var isCancelled = false
-        /// Whether it reads old changes.
+        /// True for a slow watcher, which is catching up on old changes.
         var isSlow = false
     }
 

@@ -5,7 +5,7 @@ struct WatchErrand: Sendable {
         var id: UInt64
         var receiver: any WatchReceiver
         var news: WatchNews
-        /// Where its task goes on from if it can not be told.
+        /// The revision from which the watcher's task resumes if delivery fails.
         var cursor: Int64
     }
 

@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Synchronization
 
-/// What watchers do: come, ask, wait and go.
+/// The watcher operations: register, poll, wait and unregister.
 extension WatchHub {
     /// Takes a watcher in; returns its number.
     func register(_ range: KeyRange) -> UInt64 {
@@ -22,7 +22,7 @@ extension WatchHub {
         }
     }
 
-    /// What there is for a watcher from `cursor` on.
+    /// Polls for a watcher's events from `cursor` on.
     func poll(_ range: KeyRange, from cursor: Int64) -> Step {
         self.state.withLock { state in
             if let failure = state.failure { return .ended(failure) }

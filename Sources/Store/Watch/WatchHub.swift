@@ -1,13 +1,13 @@
 internal import MVCC
 internal import Synchronization
 
-/// Where watchers meet the changes. Keeps the newest in a window; a watcher is a cursor in the store's history.
+/// Distributes change events to watchers. Keeps the newest in a window; a watcher is a cursor in the store's history.
 ///
 /// A watcher that has seen everything is parked. A change concerns those whose range it lies in; the others stay
 /// parked and thereby count as having seen it. One with a receiver stays parked, too, and is told; the others are
 /// woken and ask. One that is behind the window reads from the state file.
 final class WatchHub: Sendable {
-    /// What a watcher is told when it asks for more.
+    /// The result of a watcher's poll.
     enum Step {
         case events([ChangeEvent], next: Int64)
         /// The changes it needs are no longer in the window.
@@ -32,13 +32,13 @@ final class WatchHub: Sendable {
         var parked: [UInt64: Parked] = [:]
         /// Watchers that are to return from their next attempt to park at once.
         var nudged: Set<UInt64> = []
-        /// Whether receivers are being told: none of them is woken before that is over.
+        /// True while events are being delivered to receivers; none is woken until that is done.
         var isTelling = false
         var nextID: UInt64 = 1
         var failure: StoreError?
     }
 
-    /// How much a watcher is given at a time, about.
+    /// The approximate maximum size of a watcher's batch.
     static let batchWeightMax = 1 << 20
 
     let state: Mutex<State>
@@ -63,7 +63,7 @@ final class WatchHub: Sendable {
         self.state.withLock { $0.window.changes(from: revision + 1, in: range, weightMax: .max)?.events }
     }
 
-    /// Whether the watcher waits.
+    /// True if the watcher is parked, waiting for events.
     func isParked(_ id: UInt64) -> Bool { self.state.withLock { $0.parked[id] != nil } }
 
     // MARK: Changes
@@ -147,7 +147,7 @@ final class WatchHub: Sendable {
         return (woken, errand)
     }
 
-    /// Whether there is any watcher: if not, nobody has to be told what changed.
+    /// True if there is any watcher; otherwise no events need to be delivered.
     var isWatched: Bool { self.state.withLock { $0.watcherCount > 0 } }
 
     /// The state went on to a revision, and what changed was not kept: all watchers look at it for what they missed.

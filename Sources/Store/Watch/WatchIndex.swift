@@ -1,7 +1,7 @@
 internal import Core
 internal import MVCC
 
-/// Which watchers want which keys. Finds those that a key concerns without a look at the others.
+/// An index of watchers by key range. Finds those for a key without scanning the others.
 ///
 /// Watchers of the same range form a group. Groups of one key are found by that key. The others are sorted by where
 /// they start, and each place knows the farthest end up to it: a search goes down from the last one that starts early
@@ -75,7 +75,7 @@ struct WatchIndex {
         }
     }
 
-    /// Where a range of more than one key is, or would be.
+    /// The position, or insertion point, of a multi-key range.
     private func place(of range: KeyRange) -> Int {
         self.groups.partitionPoint { Self.precedes($0.range, range) }
     }

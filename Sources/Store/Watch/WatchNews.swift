@@ -5,7 +5,7 @@ internal import Synchronization
 /// Changes that were made known together, for all watchers of one range: what is made of them for one of the watchers
 /// is there for the others.
 final class WatchNews: Sendable {
-    /// What an answer depends on beside the changes.
+    /// The watch ID and options that a response depends on beside the events.
     struct Variant: Hashable {
         var watch: Int64
         var wantsPuts: Bool

@@ -1,6 +1,6 @@
 package import NIOCore
 
-/// What a channel protocol's peer has sent.
+/// An event received from the peer of a channel protocol.
 package enum ChannelEvent: Hashable, Sendable {
     case data(channel: UInt8, ByteBuffer)
     /// The peer sends no more on this channel.

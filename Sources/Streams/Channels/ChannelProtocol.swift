@@ -6,7 +6,7 @@ package struct ChannelProtocol: Hashable, Sendable {
         case input = 0
         case output = 1
         case error = 2
-        /// How the command ended.
+        /// The channel for the command's exit status.
         case status = 3
         case resize = 4
         /// Version 5: closes the channel whose number is the message.
@@ -41,6 +41,6 @@ package struct ChannelProtocol: Hashable, Sendable {
         return self.version == 1 ? base : "v\(self.version).\(base)"
     }
 
-    /// Whether the status is a `Status` in JSON.
+    /// True if the exit status is sent as a JSON `Status`.
     package var hasStructuredStatus: Bool { self.version >= 4 }
 }

@@ -1,5 +1,4 @@
-/// What both sides' zlib knows before the first header block (SPDY/3 §2.6.10.1): words, each with its length, then
-/// text.
+/// The preset zlib dictionary for header blocks (SPDY/3 §2.6.10.1): length-prefixed words, then text.
 enum SPDYDictionary {
     private static let words = [
         "options", "head", "post", "put", "delete", "trace", "accept", "accept-charset", "accept-encoding",

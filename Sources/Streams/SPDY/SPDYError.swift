@@ -1,6 +1,6 @@
-/// Why a SPDY session cannot go on.
+/// A fatal SPDY session error.
 package struct SPDYError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What was broken.
+    /// A description of the violation.
     package var message: String
 
     package init(_ message: String) {

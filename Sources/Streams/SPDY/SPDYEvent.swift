@@ -1,6 +1,6 @@
 package import NIOCore
 
-/// What the peer of a SPDY session has done.
+/// An event from the peer of a SPDY session.
 package enum SPDYEvent: Hashable, Sendable {
     /// It has opened a stream; `ends`: and sends nothing on it.
     case opened(UInt32, SPDYHeaders, ends: Bool)

@@ -16,7 +16,7 @@ enum SPDYFrame {
         case windowUpdate = 9
     }
 
-    /// Why a stream is reset (§2.6.3).
+    /// The status code of a RST_STREAM frame (§2.6.3).
     enum Status: UInt32 {
         case protocolError = 1
         case invalidStream = 2

@@ -6,7 +6,7 @@ package import NIOCore
 /// not either: what holds a sender back is that its connection is not read. What was not asked for is answered on the
 /// spot, in `takeOutput()`.
 package struct SPDYSession: ~Copyable {
-    /// Which side this is: clients open streams of odd numbers, servers of even ones.
+    /// The endpoint's role: clients open odd stream IDs, servers even ones.
     package enum Role: Sendable {
         case client
         case server
@@ -42,10 +42,10 @@ package struct SPDYSession: ~Copyable {
         self.nextLocal = role == .client ? 1 : 2
     }
 
-    /// How many streams are open in either direction.
+    /// The number of streams open in either direction.
     package var openStreams: Int { self.streams.count }
 
-    /// What is to be sent, in order.
+    /// Takes the pending outbound bytes, in order.
     package mutating func takeOutput() -> ByteBuffer? {
         guard self.output.readableBytes > 0 else { return nil }
         let output = self.output

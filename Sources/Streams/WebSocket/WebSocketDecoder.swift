@@ -3,7 +3,7 @@ package import NIOCore
 /// Reads the frames of one side of a WebSocket connection (RFC 6455 §5). Holds at most one frame's head or one control
 /// frame; the payload of messages goes out as it comes.
 package struct WebSocketDecoder: Sendable {
-    /// Whose frames these are: a client masks them, a server does not.
+    /// The sender of the frames: a client masks them, a server does not.
     package enum Sender: Sendable {
         case client
         case server

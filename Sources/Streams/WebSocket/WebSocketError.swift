@@ -1,4 +1,4 @@
-/// How a peer broke the WebSocket protocol, with the code that a close frame tells it (RFC 6455 §7.4.1).
+/// A peer's WebSocket protocol violation, with the status code for the close frame (RFC 6455 §7.4.1).
 package struct WebSocketError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The close codes that this side sends.
     package enum Code: UInt16, Sendable, CaseIterable {
@@ -8,7 +8,7 @@ package struct WebSocketError: Error, Hashable, Sendable, CustomStringConvertibl
     }
 
     package var code: Code
-    /// What the peer did.
+    /// A description of the violation.
     package var message: String
 
     package init(_ code: Code, _ message: String) {

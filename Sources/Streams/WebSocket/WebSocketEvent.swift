@@ -1,6 +1,6 @@
 package import NIOCore
 
-/// What came in over a WebSocket connection.
+/// An event received on a WebSocket connection.
 package enum WebSocketEvent: Hashable, Sendable {
     /// A piece of a message, as it arrived. A message is never collected: its pieces come one by one, the first of them
     /// marked, and so is the last. Text and binary messages are not told apart.

@@ -10,7 +10,7 @@ package enum WebSocketHandshake {
         Data(Insecure.SHA1.hash(data: Data((key + Self.suffix).utf8))).base64EncodedString()
     }
 
-    /// Whether a key is what a client may send: 16 bytes in base64.
+    /// True for a valid `Sec-WebSocket-Key`: 16 bytes in base64.
     package static func isKey(_ text: String) -> Bool {
         Data(base64Encoded: text)?.count == 16
     }

@@ -32,12 +32,12 @@ final class ClientConnection: Sendable {
         }
     }
 
-    /// Whether the connection carries no exchange.
+    /// True if the connection has no active exchange.
     var isIdle: Bool {
         self.state.withLock { $0.active == 0 }
     }
 
-    /// Whether the connection takes no more exchanges.
+    /// True if the connection is draining and accepts no new exchanges.
     var isDraining: Bool {
         self.state.withLock { $0.isDraining }
     }

@@ -168,7 +168,8 @@ final class ClientPool: Sendable {
 
     // MARK: Connections
 
-    /// Whether one more connection is needed, allowed and not yet on its way; if so, it counts as on its way.
+    /// Returns true if another connection is needed, allowed and not yet being dialed, and then marks it as being
+    /// dialed.
     private func mustConnect(_ state: inout State) -> Bool {
         let version = self.connector.certificateVersion
         let count = state.connections.count { $0.certificateVersion == version } + state.connecting

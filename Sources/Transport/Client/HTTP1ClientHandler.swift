@@ -13,10 +13,10 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
         var isResponseOver = false
         var keepsAlive = true
         var hasResponseHead = false
-        /// Whether nothing but the connection is lost if it closes without an answer: the server had surely closed it
-        /// before it saw a request that it may see again (RFC 9110 §9.2.2).
+        /// True if a retry is safe when the connection closes without a response: the request is idempotent, and the
+        /// server had surely closed before it saw it (RFC 9110 §9.2.2).
         var isRepeatable = false
-        /// What is written before the server has switched protocols.
+        /// Writes held back until the server has switched protocols.
         var held: ArraySlice<OutboundPart>?
         var isUpgraded = false
     }

@@ -11,16 +11,16 @@ package struct HTTPClientOptions: Sendable {
 
     /// The protocol.
     package var version = Version.http2
-    /// How long making a connection, TLS included, may take.
+    /// The connect timeout, including the TLS handshake.
     package var connectTimeout = Duration.seconds(10)
     /// Connections at a time. HTTP/2 opens a second one only when the first carries all the streams its peer allows.
     package var connectionsMax = 16
-    /// How long a connection without a request is kept.
+    /// The idle timeout of a connection without requests.
     package var idleTimeout = Duration.seconds(300)
-    /// How long an HTTP/2 peer may be silent while requests are in flight before it is asked for a sign of life.
+    /// The time that an HTTP/2 peer may be silent, with requests in flight, before a keepalive PING is sent.
     package var keepaliveInterval = Duration.seconds(30)
-    /// How long the answer to that may take. A kubelet whose connection is dead has time for another one before its
-    /// node counts as silent, after 50 s.
+    /// The timeout for the PING's acknowledgement. It leaves a kubelet with a dead connection time to reconnect before
+    /// its node counts as unresponsive, after 50 s.
     package var keepaliveTimeout = Duration.seconds(15)
     /// HTTP/2 flow-control window of one response.
     package var streamWindowBytes = 1024 * 1024

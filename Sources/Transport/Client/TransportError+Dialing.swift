@@ -3,8 +3,8 @@ internal import NIOCore
 internal import NIOPosix
 
 extension TransportError {
-    /// Why a server was not reached, in the words of Go's clients, which Kubernetes' messages hold; any other failure
-    /// as it describes itself.
+    /// A dial error in the wording of Go's clients, as found in Kubernetes' messages; for any other failure, its own
+    /// description.
     package var dialingText: String {
         guard self.code == .connectFailed, let failure = self.cause as? NIOConnectionError else {
             return self.description

@@ -6,7 +6,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// Which end of the connection this is, with what that end needs.
+    /// The endpoint's role, server or client, with its context.
     enum Side {
         case server(ServerConnectionContext)
         case client(ClientConnection)
@@ -32,7 +32,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     private var liveness: LivenessTimer?
     /// Only of a server.
     private var backlog: ConnectionBacklog?
-    /// Whether a part of a body has left since the backlog was told.
+    /// True if body data was sent since the last backlog update.
     private var hasSent = false
     private var context: ChannelHandlerContext?
     private var pingNumber: UInt64 = 0
@@ -244,7 +244,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         }
     }
 
-    /// Whether all that is left is an end without trailers.
+    /// True if only an end without trailers remains.
     private static func isBodyless(_ parts: ArraySlice<OutboundPart>) -> Bool {
         if parts.count == 1, case .end(nil)? = parts.first { true } else { false }
     }

@@ -6,7 +6,7 @@ internal import NIOCore
 /// exchange (an idle one is closed), and, where the protocol has pings, since the peer was last heard (a dead one is
 /// closed). All begin anew when the timer fires late: while this process was stopped or starved it heard nobody.
 struct LivenessMachine {
-    /// How long each clock runs; nil where it does not apply.
+    /// The timeouts; nil where one does not apply.
     struct Limits {
         var head: TimeAmount?
         var idle: TimeAmount
@@ -26,7 +26,7 @@ struct LivenessMachine {
         case dead = "no answer to a ping"
     }
 
-    /// How late a timer may fire on a machine that is merely busy.
+    /// The timer delay tolerated on a machine that is merely busy.
     private static let latenessMax = TimeAmount.seconds(1)
 
     private let limits: Limits
@@ -42,7 +42,7 @@ struct LivenessMachine {
         self.idleSince = now
     }
 
-    /// When `timerFired` is next due.
+    /// The next deadline for `timerFired`.
     var deadline: NIODeadline {
         var deadline = NIODeadline.distantFuture
         if let since = self.awaitsHeadSince, let head = self.limits.head { deadline = since + head }

@@ -12,7 +12,7 @@ final class Exchange: Sendable {
         var streamKey: Int32 = 0
         var timer: Scheduled<Void>?
         var isExpired = false
-        /// Whether a peer that takes nothing loses the response.
+        /// True if the stall timeout applies: a peer that reads nothing loses the response.
         var limitsStalls = false
 
         /// The mailbox that is to be rung now, unless it was before the loop looked.
@@ -23,7 +23,7 @@ final class Exchange: Sendable {
         }
     }
 
-    /// What the loop finds when it looks.
+    /// The pending work that the event loop picks up.
     struct Work {
         var streamKey: Int32
         var parts: ArraySlice<OutboundPart>
@@ -230,7 +230,7 @@ final class Exchange: Sendable {
         self.state.withLock { $0.limitsStalls = true }
     }
 
-    /// Whether the time given to `expire(after:)` has passed.
+    /// True if the timeout given to `expire(after:)` has passed.
     var isExpired: Bool {
         self.state.withLock { $0.isExpired }
     }
@@ -255,12 +255,12 @@ final class Exchange: Sendable {
         return credit
     }
 
-    /// Whether the whole response has left.
+    /// True if the whole response has been sent.
     var isSent: Bool {
         self.state.withLock { $0.outbound.isOver && $0.outbound.unsentBytes == 0 }
     }
 
-    /// Whether the head of a response went out, and whether the response is complete or was given up.
+    /// The response's progress: whether its head was sent, and whether it is complete or aborted.
     var responseProgress: (hasHead: Bool, isOver: Bool) {
         self.state.withLock { ($0.outbound.hasHead, $0.outbound.isOver) }
     }
@@ -271,7 +271,7 @@ final class Exchange: Sendable {
 
     // MARK: Event loop side
 
-    /// Whether a client's exchange has a stream or connection that carries it.
+    /// True if a client's exchange has been assigned a stream or connection.
     var isStarted: Bool {
         self.state.withLock { $0.streamKey != 0 }
     }

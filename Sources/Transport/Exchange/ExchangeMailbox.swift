@@ -1,8 +1,8 @@
 internal import NIOCore
 internal import Synchronization
 
-/// Where tasks leave the exchanges that a connection should look at: one hop to the event loop serves all that were
-/// posted until it runs. State: `Mutex`; the consumer is confined to the event loop.
+/// A queue in which tasks post exchanges for their connection to process: one hop to the event loop serves all that
+/// were posted before it runs. State: `Mutex`; the consumer is confined to the event loop.
 final class ExchangeMailbox: Sendable {
     /// The connection behind the mailbox. Called on its event loop.
     protocol Consumer: AnyObject {

@@ -1,7 +1,7 @@
 internal import HTTP2
 internal import NIOCore
 
-/// What has come in on one exchange and was not yet read: filled by the event loop, emptied by one reading task.
+/// The receive buffer of one exchange: filled by the event loop, drained by one reading task.
 ///
 /// Bytes are credited to the peer's window at once while the reader keeps up, and only as it reads when it falls
 /// behind.
@@ -9,7 +9,7 @@ struct InboundMachine: ~Copyable {
     typealias HeadWaiter = CheckedContinuation<HTTPResponseHead, any Error>
     typealias ChunkWaiter = CheckedContinuation<ByteBuffer?, any Error>
 
-    /// What the reader gets.
+    /// The result of a read.
     enum Next {
         case chunk(ByteBuffer, returnsCredit: Bool)
         case end
@@ -17,7 +17,7 @@ struct InboundMachine: ~Copyable {
         case wait
     }
 
-    /// What the loop has to do after handing over a chunk.
+    /// The event loop's follow-up work after delivering a chunk.
     struct Delivery {
         var waiter: ChunkWaiter?
         var credit: Int
@@ -109,7 +109,7 @@ struct InboundMachine: ~Copyable {
         return self.owedBytes
     }
 
-    /// What the peer was never credited for, once it can send no more on this exchange.
+    /// Takes the flow-control credit still owed to the peer, once it can send no more on this exchange.
     mutating func takeRemainingCredit() -> Int {
         defer { self.owedBytes = 0 }
         return self.owedBytes

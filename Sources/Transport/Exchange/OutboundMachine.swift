@@ -1,6 +1,6 @@
 internal import NIOCore
 
-/// What a task has sent on one exchange and the event loop has not yet put on the wire.
+/// The send buffer of one exchange: a task's output that the event loop has not yet written.
 ///
 /// Transitions: awaiting head → body → finished; any → failed. Writers wait while more than `bytesMax` are unsent. Time
 /// is a tick count.
@@ -29,12 +29,12 @@ struct OutboundMachine: ~Copyable {
         self.phase = sendsResponse ? .awaitingHead : .body
     }
 
-    /// Whether the head was sent.
+    /// True if the head was sent.
     var hasHead: Bool {
         if case .awaitingHead = self.phase { false } else { true }
     }
 
-    /// Whether the last part was sent or nothing can be sent any more.
+    /// True if the last part was sent or nothing more can be sent.
     var isOver: Bool {
         switch self.phase {
         case .awaitingHead, .body: false

@@ -1,11 +1,11 @@
-/// Where a server listens or a client connects.
+/// An address to listen on or connect to.
 package enum HTTPEndpoint: Hashable, Sendable {
     /// A host name or address and a port; port 0 lets a server pick one.
     case tcp(host: String, port: Int)
     /// A unix socket in the file system.
     case unix(path: String)
 
-    /// What goes into `:authority` and `host` for a request to this endpoint.
+    /// The value of `:authority` and `host` for a request to this endpoint.
     var authority: String {
         switch self {
         case .tcp(let host, let port): host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"

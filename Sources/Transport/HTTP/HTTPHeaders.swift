@@ -15,10 +15,10 @@ package struct HTTPHeaders: Hashable, Sendable {
         self.fields = fields
     }
 
-    /// Whether there is no field at all.
+    /// True if there are no header fields.
     package var isEmpty: Bool { self.fields.isEmpty }
 
-    /// How many fields there are, duplicates included.
+    /// The number of header fields, including duplicates.
     package var count: Int { self.fields.count }
 
     /// The value of the first field called `name`.

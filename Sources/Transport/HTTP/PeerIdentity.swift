@@ -1,4 +1,4 @@
-/// What the connection itself tells about the peer.
+/// The peer's identity, as known from the connection itself.
 package struct PeerIdentity: Hashable, Sendable {
     /// The peer's IP address, nil on a unix socket.
     package var remoteAddress: String?

@@ -1,4 +1,4 @@
-/// Why an exchange, a connection or a listener failed.
+/// An error of an exchange, a connection or a listener.
 package struct TransportError: Error, Sendable {
     /// The kinds of failure a caller may want to tell apart.
     package enum Code: String, Sendable, CaseIterable {
@@ -28,7 +28,7 @@ package struct TransportError: Error, Sendable {
 
     /// The kind.
     package var code: Code
-    /// What was attempted on what.
+    /// The failed operation and its target.
     package var message: String
     /// The HTTP/2 error code a stream or connection was ended with, if it was.
     package var resetCode: UInt32?

@@ -1,8 +1,8 @@
 internal import NIOCore
 
-/// What a server's connection still holds for its peer after all has left that could: tells the registry of it, and
-/// beats the time in which the peer is to take something. Of connections whose peers read there is nothing to hold, and
-/// this costs a comparison. Confined to the connection's event loop.
+/// The unsent data of a server connection after a flush. Reports it to the registry, and drives the timeout within
+/// which the peer must read. If the peer keeps reading there is no backlog, and this costs one comparison. Confined to
+/// the connection's event loop.
 final class ConnectionBacklog {
     private let connections: ConnectionRegistry
     private let id: ObjectIdentifier

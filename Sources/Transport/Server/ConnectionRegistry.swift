@@ -9,7 +9,7 @@ final class ConnectionRegistry: Sendable {
         var emptyWaiters: [CheckedContinuation<Void, Never>] = []
         var isDraining = false
         var unsent: UnsentLedger
-        /// Whether the ledger's next tick is on its way.
+        /// True if the ledger's next tick is scheduled.
         var isTicking = false
     }
 

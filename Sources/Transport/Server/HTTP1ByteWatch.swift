@@ -6,7 +6,7 @@ final class HTTP1ByteWatch: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// Who is told.
+    /// The handler to notify.
     weak var handler: HTTP1ServerHandler?
     private var context: ChannelHandlerContext?
 

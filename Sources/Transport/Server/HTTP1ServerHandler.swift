@@ -35,7 +35,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     private var context: ChannelHandlerContext?
     private var uncreditedBytes = 0
     private var unsentBytes = 0
-    /// Whether a part of a body has left since the backlog was told.
+    /// True if body data was sent since the last backlog update.
     private var hasSent = false
     private var isFlushing = false
     private var holdsRead = false
@@ -349,7 +349,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         head.headers.add(name: "Content-Length", value: String(length))
     }
 
-    /// Whether the connection ends with this exchange. The rest of a request whose answer is complete is not worth
+    /// True if the connection closes after this exchange. The rest of a request whose response is complete is not worth
     /// reading.
     private func isLast(_ current: Current) -> Bool {
         !current.keepsAlive || !current.isRequestOver || self.isDraining

@@ -13,8 +13,7 @@ struct HTTP1Upgrade {
         self.name = name.lowercased()
     }
 
-    /// Whether a handler may switch to it. Others, like the `h2c` that curl offers, are answered as if they had not
-    /// asked.
+    /// True if a handler may upgrade to this protocol. Other upgrade offers, like curl's `h2c`, are ignored.
     var isSupported: Bool {
         self.name == "websocket" || self.name.hasPrefix("spdy/")
     }

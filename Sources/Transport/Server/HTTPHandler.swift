@@ -6,8 +6,8 @@ package protocol HTTPHandler: Sendable {
     /// without having finished the response, the server resets the exchange (or answers 500 if nothing was sent).
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async
 
-    /// What answers a request whose body is all here without a task of its own; nil, the default, for those that
-    /// `handle` is to answer.
+    /// A fast path that answers a fully received request without a task of its own; nil, the default, leaves the
+    /// request to `handle`.
     func directAnswer(to request: HTTPServerRequest) -> HTTPDirectAnswer?
 
     /// The priority of the task that answers; nil, the default, for the usual one. Tasks of one priority have threads

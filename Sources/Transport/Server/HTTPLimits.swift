@@ -12,28 +12,27 @@ package struct HTTPLimits: Sendable {
     package var connectionWindowBytes = 8 * 1024 * 1024
     /// Bytes a handler may have written that the peer has not taken before `write` suspends.
     package var writeBufferBytesMax = 256 * 1024
-    /// How long a peer may take nothing of a response before it loses it, where the handler says so.
+    /// The stall timeout: a peer that reads nothing of a response for this long loses it, if the handler opts in.
     package var stallTimeout = Duration.seconds(30)
     /// Bytes written to one connection that its peer has not taken: beyond them it is dropped, unless its peer reads.
     package var connectionUnsentBytesMax = 32 * 1024 * 1024
     /// The same for all connections together: those are dropped first whose peers have taken nothing for longest.
     package var unsentBytesMax = 128 * 1024 * 1024
-    /// How long a peer may take nothing, once there is too much, before it counts as one that does not read.
+    /// The timeout after which a peer that reads nothing counts as stalled, once too much data is unsent.
     package var unsentTimeout = Duration.seconds(5)
-    /// How long a peer may take for TLS, the protocol preface and its first request head, and for each later head once
-    /// begun.
+    /// The timeout for the TLS handshake, protocol preface and first request head, and for each later head once begun.
     package var headTimeout = Duration.seconds(15)
-    /// How long a connection without a request is kept.
+    /// The idle timeout of a connection without requests.
     package var idleTimeout = Duration.seconds(300)
-    /// How long an HTTP/2 peer may be silent before it is asked for a sign of life.
+    /// The time that an HTTP/2 peer may be silent before a keepalive PING is sent.
     package var keepaliveInterval = Duration.seconds(30)
-    /// How long the answer to that may take.
+    /// The timeout for the PING's acknowledgement.
     package var keepaliveTimeout = Duration.seconds(20)
-    /// Whether an HTTP/2 request's authority may be any text, as some gRPC clients send whole URLs there.
+    /// True if an HTTP/2 request's `:authority` may be any string, as some gRPC clients send whole URLs there.
     package var acceptsAnyAuthority = false
-    /// How often it is checked that the files of unix sockets are still there.
+    /// The interval for checking that Unix socket files still exist.
     package var socketFileInterval = Duration.seconds(5)
-    /// How long requests in flight may take to end after `run()` is cancelled.
+    /// The drain timeout for in-flight requests after `run()` is cancelled.
     package var drainTimeout = Duration.seconds(10)
 
     /// The defaults.

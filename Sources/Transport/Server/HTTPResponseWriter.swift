@@ -65,12 +65,12 @@ package final class HTTPResponseWriter: Sendable {
         self.exchange.expire(after: timeout)
     }
 
-    /// Whether the time given to `cancelHandler(after:)` has passed.
+    /// True if the timeout given to `cancelHandler(after:)` has passed.
     package var isExpired: Bool {
         self.exchange.isExpired
     }
 
-    /// Whether the response is complete or can no longer be sent.
+    /// True if the response is complete or can no longer be sent.
     package var isOver: Bool {
         self.exchange.responseProgress.isOver
     }

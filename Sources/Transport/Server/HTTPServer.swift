@@ -30,7 +30,7 @@ package final class HTTPServer: Sendable {
         try await self.core.run()
     }
 
-    /// Where the server listens, with the port it picked; empty before `bind()`.
+    /// The listen addresses, with the port that the server picked; empty before `bind()`.
     package var boundAddresses: [HTTPEndpoint] {
         self.core.boundAddresses
     }

@@ -6,7 +6,7 @@ package struct HTTPServerRequest: Sendable {
     package var head: HTTPRequestHead
     /// The protocol it came by.
     package var version: HTTPVersion
-    /// Who sent it.
+    /// The client's identity.
     package var peer: PeerIdentity
     /// The body; may be read once.
     package var body: HTTPBody

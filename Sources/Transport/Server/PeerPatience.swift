@@ -1,11 +1,11 @@
 internal import NIOCore
 
-/// How long a peer may take nothing of what it is sent, in ticks: while this process is stopped or starved there are
-/// none, and no peer is to blame.
+/// The timeout for a peer that reads nothing, counted in ticks: none occur while this process is stopped or starved, so
+/// no peer is blamed for that.
 enum PeerPatience {
     /// So many ticks are no reason to give up; the next one is.
     static let ticks = 4
 
-    /// How long a tick is for a timeout, which may so be exceeded by one.
+    /// The tick length for a timeout, which may thus be exceeded by one tick.
     static func tick(for timeout: Duration) -> TimeAmount { TimeAmount(timeout / Self.ticks) }
 }

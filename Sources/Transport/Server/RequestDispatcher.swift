@@ -41,7 +41,7 @@ final class RequestDispatcher: Sendable {
         }
     }
 
-    /// What the handler left undone.
+    /// Finishes an exchange that the handler left incomplete.
     func complete(_ exchange: Exchange) {
         let progress = exchange.responseProgress
         if !progress.isOver {

@@ -1,6 +1,6 @@
 internal import Logging
 
-/// What the handlers of one accepted connection need to know.
+/// The context for the handlers of one accepted connection.
 struct ServerConnectionContext {
     /// Tells the handlers of a connection to finish: no new requests, then close.
     struct DrainEvent {}

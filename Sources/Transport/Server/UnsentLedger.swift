@@ -1,11 +1,11 @@
-/// What a server holds for peers that have not taken it: decides which connections are dropped, so that memory is
-/// bounded whoever reads. Time is a tick count.
+/// Accounts for the unsent bytes of a server's connections and decides which to drop, so that memory stays bounded with
+/// slow readers. Time is a tick count.
 ///
 /// Nobody is dropped who takes something now and then: a slow reader makes its own handlers wait, and no others.
 struct UnsentLedger {
     typealias ID = ObjectIdentifier
 
-    /// How many bytes may be unsent.
+    /// The limits on unsent bytes.
     struct Limits {
         var connectionBytesMax: Int
         /// Of all connections together.
@@ -14,7 +14,7 @@ struct UnsentLedger {
 
     private struct Account {
         var bytes = 0
-        /// When the peer last took something, or was first owed it, in updates.
+        /// The update count at which the peer last read, or first had data pending.
         var takenAt: UInt64
         /// For how many ticks it has taken nothing while there was too much.
         var idleTicks = 0

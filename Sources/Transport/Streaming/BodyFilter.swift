@@ -2,8 +2,8 @@ package import NIOCore
 
 /// Changes a body on its way through a proxy.
 package protocol BodyFilter {
-    /// What is to be passed on of the body with its next piece; some may be held back until more comes.
+    /// Filters the next body chunk and returns the bytes to forward; some may be buffered until more arrives.
     mutating func receive(_ bytes: ByteBuffer) -> ByteBuffer
-    /// What was held back, at the end of the body.
+    /// Flushes the buffered bytes at the end of the body.
     mutating func finish() -> ByteBuffer
 }

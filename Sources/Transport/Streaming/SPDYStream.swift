@@ -5,9 +5,9 @@ package import Streams
 package final class SPDYStream: Sendable {
     /// Its number.
     package let id: UInt32
-    /// What its opener said of it.
+    /// The headers with which the stream was opened.
     package let headers: SPDYHeaders
-    /// What the peer sends on it. Whoever does not read it cancels it, lest it holds up the connection.
+    /// The stream's inbound data. A caller that does not read it must cancel it, or it blocks the connection.
     package let input = BytePipe()
     private let connection: SPDYConnection
 

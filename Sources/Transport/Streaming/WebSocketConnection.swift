@@ -29,10 +29,10 @@ package final class WebSocketConnection: Sendable {
         self.state = Mutex(State(decoder: WebSocketDecoder(sender: isClient ? .server : .client)))
     }
 
-    /// Whether either side has said that it sends no more. A connection that ended without is broken.
+    /// True if either side has sent a close frame. A connection that ended without one is broken.
     package var isClosed: Bool { self.state.withLock { $0.isClosed } }
 
-    /// What the next frame is to be masked with; nil on a server.
+    /// The masking key for the next frame; nil on a server.
     package var mask: UInt32? { self.isClient ? UInt32.random(in: 0...UInt32.max) : nil }
 
     /// The next piece of a message; nil when the peer has closed. Throws what the peer did wrong, after telling it.

@@ -2,7 +2,7 @@ internal import Streams
 
 /// The server's side of a WebSocket handshake (RFC 6455 §4.2).
 package enum WebSocketUpgrade {
-    /// What is wrong with a handshake: the answer keeps to HTTP.
+    /// A rejected handshake, answered with a plain HTTP response.
     package struct Refusal: Error {
         package var status: Int
         package var message: String
@@ -15,7 +15,7 @@ package enum WebSocketUpgrade {
         }
     }
 
-    /// Whether a request asks to go on in WebSocket.
+    /// True if the request asks for a WebSocket upgrade.
     package static func isAsked(_ headers: HTTPHeaders) -> Bool {
         UpgradeProxy.upgrade(headers)?.lowercased() == "websocket"
     }

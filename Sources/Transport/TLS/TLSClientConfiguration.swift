@@ -1,4 +1,4 @@
-/// Whom a client trusts and how it shows who it is.
+/// A client's TLS configuration: trusted CAs and client certificate.
 package struct TLSClientConfiguration: Sendable {
     /// The authorities that may have issued the server's certificate.
     package enum Trust: Sendable {
@@ -12,7 +12,7 @@ package struct TLSClientConfiguration: Sendable {
         case anyone
     }
 
-    /// Who may vouch for the server.
+    /// The trust roots for verifying the server.
     package var trust: Trust
     /// The client's own certificate chain, PEM, leaf first.
     package var certificateChainPEM: String?

@@ -1,7 +1,7 @@
 /// A server's certificate and what it asks of its clients'. Handed over again to `HTTPServer.reload(tls:)` when the
 /// files behind it change.
 package struct TLSServerConfiguration: Sendable {
-    /// Whether clients must, may or need not show a certificate.
+    /// The client certificate policy: required, optional or not requested.
     package enum ClientCertificates: Hashable, Sendable {
         /// Not asked for.
         case none
@@ -21,7 +21,7 @@ package struct TLSServerConfiguration: Sendable {
     package var certificate: RenewableCertificate?
     /// The authorities whose client certificates are accepted, PEM.
     package var clientCAPEM: String?
-    /// What is asked of clients.
+    /// The client certificate policy.
     package var clientCertificates: ClientCertificates
     /// Also accept TLS 1.2, for clients that know no better.
     package var allowsTLS12 = false

@@ -1,7 +1,7 @@
 internal import NIOSSL
 
 extension TransportError {
-    /// Why no TLS connection came about, where whoever runs the server or the client can do something about it.
+    /// A cause of a failed TLS handshake that the operator of the server or client can fix.
     package enum HandshakeProblem: Sendable {
         /// The server answers in plain text.
         case plainText

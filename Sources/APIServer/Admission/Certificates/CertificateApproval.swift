@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Who approves or denies a signing request must have the right to for its signer.
+/// The CertificateApproval admission plugin: approving or denying a CSR requires permission for its signer.
 struct CertificateApproval: AdmissionStep {
     let permission: SignerPermission
 

@@ -1,7 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Who puts a certificate into a signing request, or says that it failed, must have the right to for its signer.
+/// The CertificateSigning admission plugin: setting a CSR's certificate, or marking it failed, requires permission for
+/// its signer.
 struct CertificateSigning: AdmissionStep {
     let permission: SignerPermission
 

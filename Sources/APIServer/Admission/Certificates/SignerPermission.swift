@@ -1,4 +1,4 @@
-/// Whether a user may do something for a signer of certificates: by its full name, or for all of its domain.
+/// Authorizes a user's action on a certificate signer, by its full name or its domain's wildcard.
 struct SignerPermission: Sendable {
     let authorizer: any Authorizer
 

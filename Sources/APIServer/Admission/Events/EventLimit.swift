@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 
-/// How many events one bucket takes: an entry of `limits` in the configuration of `EventRateLimit`.
+/// The rate limit of one event bucket: an entry of `limits` in the `EventRateLimit` configuration.
 package struct EventLimit: Hashable, Sendable {
-    /// What events share a bucket by.
+    /// The limit type: the key by which events share a bucket.
     package enum Kind: String, Sendable, CaseIterable {
         case namespace = "Namespace"
         case server = "Server"
@@ -10,7 +10,7 @@ package struct EventLimit: Hashable, Sendable {
         case user = "User"
     }
 
-    /// What events share a bucket by.
+    /// The limit type: the key by which events share a bucket.
     package var kind: Kind
     /// Events a second in the long run.
     package var rate: Int

@@ -1,8 +1,8 @@
 internal import Synchronization
 
-/// What expressions have asked the authorizer, and its answers. Expressions are evaluated at once, while the
-/// authorizer may have to ask others: a question without an answer ends the evaluation, which is repeated when the
-/// answer is there.
+/// The authorization checks made by CEL expressions, with their decisions. Evaluation is synchronous, but the
+/// authorizer may have to call out: an unanswered check aborts the evaluation, which is repeated once the decision
+/// arrives.
 final class AuthorizationChecks: Sendable {
     /// An answer, or why there is none.
     struct Answer: Sendable {

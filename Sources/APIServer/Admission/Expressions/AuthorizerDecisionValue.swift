@@ -1,6 +1,6 @@
 internal import CEL
 
-/// What a check in an expression came to.
+/// The decision of an `authorizer` check, as a CEL value.
 struct AuthorizerDecisionValue: CELObject {
     let answer: AuthorizationChecks.Answer
 

@@ -9,12 +9,12 @@ struct AuthorizerValue: CELObject {
 
     let checks: AuthorizationChecks
     var stage = Stage.authorizer
-    /// What is asked, so far as it is known.
+    /// The authorization request as built so far.
     var request: AuthorizationRequest
-    /// What `authorizer.requestResource` asks about.
+    /// The authorization request behind `authorizer.requestResource`.
     var requestResource: AuthorizationRequest?
 
-    /// What a check costs: two are as many as an expression may have.
+    /// The CEL cost of one check; an expression can afford two.
     private static let checkCost: UInt64 = 350_000
 
     var typeName: String {

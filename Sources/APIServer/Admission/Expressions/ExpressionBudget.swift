@@ -1,6 +1,6 @@
 internal import CEL
 
-/// What the expressions of one policy, or of one set of conditions, may still spend together.
+/// The remaining CEL cost budget shared by the expressions of one policy or one set of conditions.
 struct ExpressionBudget: Sendable {
     /// Nothing is left.
     struct Spent: Error {

@@ -2,7 +2,7 @@ internal import CEL
 internal import KubernetesAPI
 internal import Wire
 
-/// What the expressions of admission see of one write, in the version that a webhook or a policy asks for.
+/// The CEL variables for admission of one write, in the API version that a webhook or policy asks for.
 struct ExpressionInput: Sendable {
     private(set) var values: [String: CELValue]
     let checks: AuthorizationChecks
@@ -40,7 +40,7 @@ struct ExpressionInput: Sendable {
         ]
     }
 
-    /// What expressions may see of a namespace.
+    /// The namespace, reduced to the fields exposed to expressions.
     private static func visible(_ namespace: CoreV1.Namespace) -> CoreV1.Namespace {
         var namespace = namespace
         namespace.metadata.managedFields = []

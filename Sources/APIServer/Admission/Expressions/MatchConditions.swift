@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 /// The conditions under which a webhook or a policy is asked about a write.
 struct MatchConditions: Sendable {
-    /// What they come to.
+    /// The result of evaluating the match conditions.
     enum Outcome: Equatable {
         case matches
         case doesNotMatch
@@ -13,7 +13,7 @@ struct MatchConditions: Sendable {
 
     let conditions: [AdmissionRegistrationV1.MatchCondition]
     let hasParams: Bool
-    /// What cannot be told is as a condition that does not hold.
+    /// True if failures are ignored: a condition that cannot be evaluated counts as false.
     let ignoresFailures: Bool
     let programs: ProgramCache
 

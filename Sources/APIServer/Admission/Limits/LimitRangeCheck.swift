@@ -9,7 +9,7 @@ struct LimitRangeCheck {
         self.item = item
     }
 
-    /// What is wrong with requests and limits.
+    /// The LimitRange violations of requests and limits.
     func faults(requests: [String: Quantity], limits: [String: Quantity]) -> [String] {
         Self.sorted(self.item.min).compactMap { self.belowMin($0, $1, requests[$0], limits[$0]) }
             + Self.sorted(self.item.max).compactMap { self.aboveMax($0, $1, requests[$0], limits[$0]) }
@@ -18,7 +18,7 @@ struct LimitRangeCheck {
             }
     }
 
-    /// What is wrong with requests where there are no limits: of volume claims.
+    /// The LimitRange violations of requests alone, for PersistentVolumeClaims, which have no limits.
     func faultsOfRequests(_ requests: [String: Quantity]) -> [String] {
         Self.sorted(self.item.min).compactMap { self.belowMin($0, $1, requests[$0], nil) }
             + Self.sorted(self.item.max).compactMap { name, max in

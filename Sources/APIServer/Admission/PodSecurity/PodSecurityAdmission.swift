@@ -115,7 +115,7 @@ struct PodSecurityAdmission: AdmissionStep {
         return warnings + lines.sorted()
     }
 
-    /// Whether an update changes what the checks look at: images, seccomp annotations and ephemeral containers.
+    /// True if an update changes fields relevant to Pod Security: images, seccomp annotations or ephemeral containers.
     private static func matters(_ pod: CoreV1.Pod, _ old: CoreV1.Pod) -> Bool {
         func marks(_ pod: CoreV1.Pod) -> [String: String] {
             pod.metadata.annotations.filter { $0.key.contains(Self.seccompAnnotation) }

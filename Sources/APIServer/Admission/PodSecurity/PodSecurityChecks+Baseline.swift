@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What nobody but the trusted may ask for.
+/// The checks of the `baseline` Pod Security Standard.
 extension PodSecurityChecks {
     private static let defaultCapabilities: Set<String> = [
         "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP",

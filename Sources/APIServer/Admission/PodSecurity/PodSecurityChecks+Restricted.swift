@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What only the careful may run.
+/// The checks of the `restricted` Pod Security Standard.
 extension PodSecurityChecks {
     private static let allowedVolumes: Set<String> = [
         "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret",

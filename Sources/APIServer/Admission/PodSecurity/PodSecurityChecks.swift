@@ -1,6 +1,6 @@
 /// The checks of the Pod Security Standards, in the order in which their violations are told.
 enum PodSecurityChecks {
-    /// What a level does not let a pod have; empty when the level allows it.
+    /// The pod's violations of a level; empty when the level allows it.
     static func violations(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> [PodSecurityViolation] {
         switch level.name {
         case .privileged: return []

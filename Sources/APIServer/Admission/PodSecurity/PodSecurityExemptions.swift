@@ -1,4 +1,4 @@
-/// Whom the Pod Security Standards do not bind.
+/// Exemptions from the Pod Security Standards.
 struct PodSecurityExemptions: Hashable, Sendable {
     var usernames: Set<String> = []
     /// Runtime classes of pods.

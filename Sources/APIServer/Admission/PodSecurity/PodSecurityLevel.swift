@@ -1,4 +1,4 @@
-/// How much a pod may ask for, from anything to next to nothing, as a version of Kubernetes understood it.
+/// A Pod Security level, from `privileged` to `restricted`, as defined by a Kubernetes version.
 struct PodSecurityLevel: Hashable, Sendable, CustomStringConvertible {
     enum Name: String, Comparable, Sendable, CaseIterable {
         case privileged
@@ -24,6 +24,6 @@ struct PodSecurityLevel: Hashable, Sendable, CustomStringConvertible {
 
     var description: String { "\(self.name.rawValue):\(self.minor.map { "v1.\($0)" } ?? "latest")" }
 
-    /// Whether rules of this version of Kubernetes count.
+    /// True if the rules of this Kubernetes minor version apply.
     func isAtLeast(_ minor: Int) -> Bool { (self.minor ?? .max) >= minor }
 }

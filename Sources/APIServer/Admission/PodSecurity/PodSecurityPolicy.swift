@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What holds for the pods of a namespace: by its labels, and where they are silent by default.
+/// A namespace's Pod Security policy: from its labels, falling back to the defaults.
 struct PodSecurityPolicy: Hashable, Sendable {
     private typealias Mode = (name: String, level: WritableKeyPath<PodSecurityPolicy, PodSecurityLevel>)
 

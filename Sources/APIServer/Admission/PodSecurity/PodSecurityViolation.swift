@@ -1,4 +1,4 @@
-/// What a pod asks for and a level does not let it have.
+/// A pod's violation of a Pod Security level.
 struct PodSecurityViolation: Hashable, Sendable {
     var reason: String
     var detail: String

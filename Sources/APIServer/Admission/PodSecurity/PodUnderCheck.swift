@@ -46,7 +46,7 @@ struct PodUnderCheck {
         texts.map { "\"\($0)\"" }.joined(separator: ", ")
     }
 
-    /// Who of pod and containers sets something: `pod and container "a"`; empty when nobody does.
+    /// Names the pod and containers that set a field: `pod and container "a"`; empty when none does.
     static func setters(pod: Bool, _ names: [String]) -> String {
         ((pod ? ["pod"] : []) + (names.isEmpty ? [] : [Self.containers(names)])).joined(separator: " and ")
     }

@@ -1,7 +1,7 @@
 internal import CEL
 internal import KubernetesAPI
 
-/// What a policy says of a write with one parameter.
+/// The evaluation of a ValidatingAdmissionPolicy against a write, with one parameter object.
 struct PolicyEvaluation: Sendable {
     /// A longer message of an expression is not shown.
     private static let messageMax = 5 * 1024
@@ -9,7 +9,7 @@ struct PolicyEvaluation: Sendable {
     let policy: CompiledPolicy
     let programs: ProgramCache
 
-    /// What it comes to.
+    /// The result of the evaluation.
     struct Outcome: Sendable {
         var refusals: [PolicyRefusal] = []
         /// Values for the audit log, by key.
@@ -60,7 +60,7 @@ struct PolicyEvaluation: Sendable {
         self.policy.ignoresFailures ? [] : [PolicyRefusal(message: text, index: index)]
     }
 
-    /// What the expression for it says, else the fixed text, else the expression that does not hold.
+    /// The failure message: from `messageExpression`, else `message`, else the failed expression.
     private static func message(
         _ validation: CompiledPolicy.Validation,
         _ run: inout Run
@@ -96,7 +96,7 @@ struct PolicyEvaluation: Sendable {
         }
     }
 
-    /// Why an expression has no value.
+    /// An error evaluating an expression.
     struct Fault: Error {
         var text: String
     }

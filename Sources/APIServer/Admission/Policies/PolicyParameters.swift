@@ -4,14 +4,14 @@ internal import Wire
 
 /// Finds the objects that bindings give to policies.
 struct PolicyParameters: Sendable {
-    /// Why there are none, in Kubernetes' words.
+    /// An error resolving the parameters, in Kubernetes' wording.
     struct Fault: Error {
         var text: String
     }
 
     let stored: StoredObjects
 
-    /// How objects of a policy's kind of parameters are stored; nil when the policy has none.
+    /// The storage codec of a policy's `paramKind`; nil when the policy has none.
     /// - Throws: `Fault` when there is no such kind.
     func codec(_ policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy) throws(Fault) -> StorageCodec? {
         guard let kind = policy.spec.paramKind else { return nil }

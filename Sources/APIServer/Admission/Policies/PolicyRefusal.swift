@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Why a policy refuses a write.
+/// A policy's denial of a write, with the reason.
 struct PolicyRefusal: Sendable {
     /// Nil: the reason of what is no valid object.
     var reason: String?

@@ -56,7 +56,7 @@ final class PolicyVariables: CELObject {
         }
     }
 
-    /// What evaluations have cost since this was last asked.
+    /// Returns the CEL cost accumulated since the last call.
     func takeCost() -> UInt64 {
         self.state.withLock { state in
             defer { state.cost = 0 }

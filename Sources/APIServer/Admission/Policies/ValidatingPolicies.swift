@@ -63,7 +63,7 @@ struct ValidatingPolicies: AdmissionStep {
         if let refusal { throw refusal }
     }
 
-    /// What a policy with its bindings answers to a write that it is about; nil when it lets it pass.
+    /// Evaluates a policy and its bindings against a matching write and returns the denial; nil if it is admitted.
     private func apply(
         _ policy: CompiledPolicy,
         _ bindings: [Binding],

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// What one quota was charged for a write.
+/// The usage charged to one ResourceQuota for a write.
 struct QuotaCharge: Sendable {
     var namespace: String
     var quota: String

@@ -63,7 +63,7 @@ struct ResourceQuotaAdmission: AdmissionStep {
         }
     }
 
-    /// What the write uses more than before.
+    /// The increase in quota usage caused by the write.
     private func delta(_ attributes: AdmissionAttributes) -> [String: Quantity] {
         let resource = attributes.definition.groupResource
         let now = self.clock.now()

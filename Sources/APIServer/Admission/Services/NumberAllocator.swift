@@ -15,9 +15,9 @@ struct NumberAllocator: Sendable {
     private static let commonCount = 1 << 16
 
     let store: any KeyValueStore
-    /// Where the range is stored: "/registry/ranges/serviceips".
+    /// The range's storage key: "/registry/ranges/serviceips".
     let key: String
-    /// What the range is called in the stored object: a CIDR, or "30000-32767".
+    /// The `range` field of the stored object: a CIDR, or "30000-32767".
     let range: String
     let count: Int
     /// Numbers below this one are given out only on demand, or when all others are taken.

@@ -1,4 +1,4 @@
-/// Which numbers of a range are taken, as Kubernetes stores it: one great integer, its highest byte first.
+/// A range's allocation bitmap, as Kubernetes stores it: one big-endian big integer.
 struct NumberBitmap: Hashable {
     private var bytes: [UInt8]
     let count: Int

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Logging
 
 extension ServiceAllocation {
-    /// How often the ranges are compared with the services: as often as Kubernetes does.
+    /// Interval of the repair loop that compares allocations with Services; the same as in Kubernetes.
     private static let repairInterval = Duration.seconds(180)
 
     /// Makes the ranges say exactly what services hold: before the first request is answered.

@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What an update leaves of a service: values that were given out to it and that the client need not repeat, and
-/// values that go with the service's type although the client has repeated them.
+/// Field retention on Service updates: keeps allocated values that the client omits, and drops values tied to the old
+/// Service type even if the client repeats them.
 enum ServiceRetention {
     static func apply(to service: inout CoreV1.Service, from old: CoreV1.Service) {
         Self.keepAddress(&service.spec, old.spec)
@@ -58,15 +58,15 @@ enum ServiceRetention {
 }
 
 extension CoreV1.ServiceSpec {
-    /// Whether its ports may have numbers on every node.
+    /// True if the Service may have NodePorts.
     var hasNodePorts: Bool { self.type == "NodePort" || self.type == "LoadBalancer" }
 
-    /// Whether ports that name no number on the nodes get one.
+    /// True if ports without a `nodePort` are allocated one.
     var wantsNodePorts: Bool {
         self.type == "NodePort" || (self.type == "LoadBalancer" && self.allocateLoadBalancerNodePorts != false)
     }
 
-    /// Whether load balancers must find out which nodes have endpoints.
+    /// True if the Service needs a `healthCheckNodePort`, by which load balancers find the nodes with endpoints.
     var needsHealthCheck: Bool { self.type == "LoadBalancer" && self.externalTrafficPolicy == "Local" }
 
     var isExternallyReachable: Bool { self.hasNodePorts || (self.type == "ClusterIP" && !self.externalIPs.isEmpty) }

@@ -21,7 +21,7 @@ struct MutatingWebhooks: AdmissionStep {
         attributes.reinvocation.webhooksEnd(with: attributes.object)
     }
 
-    /// Whether the hook was asked.
+    /// Returns true if the webhook was called.
     private func ask(_ hook: WebhookHook, _ attributes: inout AdmissionAttributes) async throws -> Bool {
         guard let definition = try await self.matcher.match(hook, attributes) else { return false }
         guard let response = try await self.dispatcher.ask(hook, attributes, as: definition) else { return true }

@@ -116,7 +116,7 @@ struct WebhookDispatcher: Sendable {
         return request
     }
 
-    /// Where the hook is served, and the URL as messages name it.
+    /// The webhook's server, and its URL as shown in messages.
     private func peer(_ hook: WebhookHook) async throws -> (RemoteServers.Peer, String) {
         let services = WebhookServices(stored: self.stored)
         let timeout = "timeout=\(hook.timeoutSeconds)s"

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What becomes of a write when a webhook refuses it, or cannot be asked, in Kubernetes' words.
+/// The errors for a write that a webhook denies or whose webhook call fails, in Kubernetes' wording.
 enum WebhookError {
     static func denied(_ hook: WebhookHook, _ status: MetaV1.Status?) -> StatusError {
         var status = status ?? MetaV1.Status()

@@ -4,9 +4,9 @@ internal import Store
 internal import Synchronization
 internal import Wire
 
-/// What the pods of each node refer to: what the node may read.
+/// The Node authorizer's index of the objects that each node's pods reference, and that the node may therefore read.
 final class NodePods: Sendable {
-    /// What one pod lets its node read.
+    /// The references of one pod, which its node may read.
     struct Pod: Hashable, Sendable {
         var namespace: String
         var name: String
@@ -70,8 +70,8 @@ final class NodePods: Sendable {
         }
     }
 
-    /// Whether a pod of the node is such. A node may ask for what a pod needs before word of the pod has come here, so
-    /// the store has the last word.
+    /// True if a pod on the node satisfies the predicate. A node may request a pod's objects before the pod reaches
+    /// this index, so the store is authoritative.
     func has(_ node: String, namespace: String, _ isSuch: (Pod) -> Bool) async throws -> Bool {
         let known = self.index.withLock { index in
             (index.keys[node] ?? []).compactMap { key in index.pods[key].map { (key: key, pod: $0) } }

@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// What the rules of roles allow, and whether some rules cover others.
+/// RBAC rule matching, and checks that rules cover other rules.
 enum RoleRules {
-    /// Whether the rule allows the request.
+    /// True if the RBAC rule allows the request.
     static func allows(_ rule: RBACV1.PolicyRule, _ request: AuthorizationRequest) -> Bool {
         guard rule.verbs.contains(where: { $0 == "*" || $0 == request.verb }) else { return false }
         guard request.isResourceRequest else { return Self.names(rule.nonResourceURLs, request.path) }
@@ -76,7 +76,7 @@ enum RoleRules {
         return parts
     }
 
-    /// Whether a rule covers a part: `*` is covered by nothing less.
+    /// True if a rule covers a subrule; only `*` covers `*`.
     private static func covers(_ owner: RBACV1.PolicyRule, _ part: RBACV1.PolicyRule) -> Bool {
         func includes(_ values: [String], _ value: String?) -> Bool {
             values.contains("*") || value.map(values.contains) ?? false

@@ -32,7 +32,7 @@ struct EnvelopeKey: Sendable {
         self.key = SymmetricKey(data: bytes)
     }
 
-    /// What another seed is made of.
+    /// Generates a new random seed.
     static func makeSeed() -> [UInt8] { SymmetricKey(size: .bits256).withUnsafeBytes { Array($0) } }
 
     /// - Precondition: the key is a seed: a plain one may wear out.

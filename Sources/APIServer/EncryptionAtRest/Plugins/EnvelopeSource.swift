@@ -11,7 +11,7 @@ struct EnvelopeSource: Hashable, Sendable {
     var keyID: String
     var annotations: [String: [UInt8]]
 
-    /// What a plugin made of a seed.
+    /// Creates the source from a KMS plugin's response to encrypting a seed.
     /// - Throws: an `EncryptionError` that says what of the answer can not be used.
     init(_ response: KMSV2.EncryptResponse) throws {
         self.kind = .hkdfSha256XnonceAesGcmSeed
@@ -21,7 +21,7 @@ struct EnvelopeSource: Hashable, Sendable {
         try self.check()
     }
 
-    /// What lies beside a value in the store.
+    /// Creates the source from the metadata stored with an encrypted value.
     /// - Throws: an `EncryptionError` that says what is wrong with it.
     init(_ object: KMSV2.EncryptedObject) throws {
         self.kind = object.encryptedDEKSourceType
@@ -58,7 +58,7 @@ struct EnvelopeSource: Hashable, Sendable {
         }
     }
 
-    /// What is wrong with a key's id; nil: nothing.
+    /// The validation error of a key ID; nil if it is valid.
     static func problem(ofKeyID id: String) -> String? {
         let count = id.utf8.count
         if count == 0 { return "keyID is empty" }
@@ -70,6 +70,6 @@ struct EnvelopeSource: Hashable, Sendable {
         EncryptionError("failed to validate \(part): \(problem)")
     }
 
-    /// What messages show in the place of a key's id.
+    /// The hash shown in messages instead of a key ID.
     static func hash(ofKeyID id: String) -> String { id.isEmpty ? "" : HashText.sha256(id) }
 }

@@ -2,7 +2,7 @@
 enum KMSHealth {
     static let name = "kms-providers"
 
-    /// What is wrong; nil: nothing.
+    /// The health check failures of the KMS plugins; nil if all are healthy.
     static func problem(of plugins: [KMSProvider]) async -> String? {
         var problems: [String] = []
         for (index, plugin) in plugins.enumerated() {

@@ -5,16 +5,16 @@ internal import Wire
 
 /// A key management plugin: a gRPC service on a unix socket (KMS v2).
 final class KMSPlugin: Sendable {
-    /// Where a plugin is, as the configuration says it.
+    /// A KMS plugin's connection settings, from the configuration.
     struct Settings: Hashable, Sendable {
         var name: String
         /// The path of its socket.
         var socket: String
-        /// How long an answer may take.
+        /// Timeout of a call to the plugin.
         var timeout: Duration
     }
 
-    /// Why a plugin gave no answer, in the words of Go's gRPC, which messages show.
+    /// A failed KMS plugin call, worded as by Go's gRPC, since messages show it.
     struct Failure: Error, CustomStringConvertible {
         var description: String
 

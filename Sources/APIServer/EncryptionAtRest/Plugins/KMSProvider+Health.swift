@@ -5,13 +5,13 @@ internal import Synchronization
 internal import Wire
 
 extension KMSProvider {
-    /// How long an answer of the plugin's to who asks after its health counts.
+    /// Cache TTL of the plugin's health check result.
     private static let healthyInterval = Duration.seconds(20)
     private static let failedInterval = Duration.seconds(3)
-    /// How often the server itself asks.
+    /// Interval of the server's own health probes.
     private static let probeInterval = Duration.seconds(60)
     private static let failedProbeInterval = Duration.seconds(10)
-    /// How long values are sealed without a word from the plugin.
+    /// Maximum time to keep encrypting values without a response from the plugin.
     private static let writeMax = Duration.seconds(180)
 
     /// Asks the plugin how it is if that was not done for long.
@@ -26,7 +26,7 @@ extension KMSProvider {
         self.logger.warning("kms plugin failed health check probe", metadata: metadata)
     }
 
-    /// What is wrong with the plugin; nil: nothing. It is not asked again within a moment.
+    /// The plugin's health check failure; nil if it is healthy. The result is cached briefly.
     func check() async -> String? {
         let now = self.clock.steady()
         let last = self.state.withLock { ($0.checkedAt, $0.failure) }

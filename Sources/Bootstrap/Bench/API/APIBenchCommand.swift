@@ -11,13 +11,14 @@ struct APIBenchCommand: AsyncParsableCommand {
         abstract: "Measure this API server, on a store of its own, and beside it any other that a kubeconfig names."
     )
 
-    @Option(help: "The other server; it is left with a namespace `bench`.") var kubeconfig: String?
-    @Option(help: "The other server's process, to say what it costs.") var pid: Int32?
+    @Option(help: "Kubeconfig of the API server to compare with; a namespace `bench` is left behind.") var kubeconfig:
+        String?
+    @Option(help: "PID of the other API server, to report its resource usage.") var pid: Int32?
     @Option(help: "The rows to measure, by name: create,get,list,watch,…; all by default.") var rows = ""
     @Option(help: "Seconds for each row.") var seconds = 5.0
-    @Option(help: "How many pods of 4 KiB lists show.") var pods = 10_000
-    @Option(help: "How many changes watchers see.") var events = 500
-    @Option(help: "Where this server listens, at 127.0.0.1.") var port = 26_443
+    @Option(help: "Number of 4 KiB pods in each list.") var pods = 10_000
+    @Option(help: "Number of events that watchers receive.") var events = 500
+    @Option(help: "Listen port of this API server, on 127.0.0.1.") var port = 26_443
 
     func validate() throws {
         guard self.seconds > 0, self.pods > 0, self.events > 0 else {

@@ -7,11 +7,11 @@ struct APILoad: Sendable {
     typealias Step = @Sendable (Int) async throws -> Void
 
     let target: APITarget
-    /// How long a row may take.
+    /// The time limit of a row.
     let duration: Duration
-    /// How many pods lists show.
+    /// The number of pods in each list.
     let podCount: Int
-    /// How many changes watchers see.
+    /// The number of events that watchers receive.
     let eventCount: Int
 
     /// The requests of one client of a row that are made ready, and deleted, at most.

@@ -6,7 +6,7 @@ enum APIObjects {
     private static let namespace = "bench"
     static let configMaps = "/api/v1/namespaces/bench/configmaps"
     static let pods = "/api/v1/namespaces/bench/pods"
-    /// What a list of 100 MB shows: 1,000 objects of 100 KB.
+    /// The collection for the 100 MB list: 1,000 objects of 100 KB.
     static let large = "/api/v1/namespaces/bench-large/configmaps"
     static let largeCount = 1_000
     private static let largeBytes = 100_000
@@ -40,7 +40,7 @@ enum APIObjects {
         )
     }
 
-    /// What must be there before pods can be made.
+    /// The objects that must exist before pods can be created.
     static let setup: [(path: String, body: [UInt8])] = [
         ("/api/v1/namespaces", Self.namespace("bench")), ("/api/v1/namespaces", Self.namespace("bench-large")),
         (

@@ -1,6 +1,6 @@
 internal import Foundation
 
-/// What was measured for one row at one server.
+/// The measurements of one row on one server.
 struct APIResult: Sendable {
     var row: APIRow
     /// Requests, or events where the row watches.

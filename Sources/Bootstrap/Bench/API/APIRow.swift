@@ -22,7 +22,7 @@ struct APIRow: Hashable, Sendable {
 
     var kind: Kind
     var name: String
-    /// How many connections ask, or how many watch.
+    /// The number of client connections or watchers.
     var clients: Int
 
     /// All rows in the order in which they are measured: those on a small server first.

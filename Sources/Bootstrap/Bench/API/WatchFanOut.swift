@@ -6,7 +6,7 @@ internal import Transport
 struct WatchFanOut: Sendable {
     let load: APILoad
 
-    /// When the changes were made, and when watchers saw them; the watchers note only every so many, to stay cheap.
+    /// The times of changes and of their delivery; watchers record only a sample, to stay cheap.
     private final class Times: Sendable {
         let began = Mutex<[ContinuousClock.Instant]>([])
         let delays = Mutex<[Duration]>([])

@@ -8,9 +8,9 @@ struct NodeBenchCommand: AsyncParsableCommand {
         abstract: "Measure this runtime beside Debian's containerd, and a node of this build."
     )
 
-    @Option(help: "Pods that are started and removed one after the other.") var pods = 50
-    @Option(help: "Pods that are started at once.") var together = 100
-    @Option(help: "Images of 32 MiB that are pulled.") var pulls = 5
+    @Option(help: "Number of pods to start and remove sequentially.") var pods = 50
+    @Option(help: "Number of pods to start concurrently.") var together = 100
+    @Option(help: "Number of 32 MiB images to pull.") var pulls = 5
 
     func validate() throws {
         guard self.pods > 0, (1...110).contains(self.together), self.pulls > 0 else {

@@ -3,7 +3,7 @@ internal import Wire
 
 /// A pod of one container that sleeps, at a runtime.
 struct NodePod: Sendable {
-    /// How long each step of a pod's life took.
+    /// The duration of each step in a pod's lifecycle.
     struct Life {
         var sandbox = Duration.zero
         var container = Duration.zero

@@ -1,6 +1,6 @@
 internal import Foundation
 
-/// What was measured of one runtime.
+/// The measurements of one container runtime.
 struct NodeResult {
     let name: String
     var sandbox = Samples()

@@ -20,7 +20,7 @@ final class NodeRuntime {
         }
     }
 
-    /// What the pods run; containerd also keeps their sandboxes alive with it.
+    /// The pods' image; containerd also uses it as the sandbox image.
     static let image = "docker.io/library/sleep:bench"
 
     let program: Program
@@ -111,7 +111,7 @@ final class NodeRuntime {
         }
     }
 
-    /// How long the pull of an image took that was not there.
+    /// Pulls an image that is not yet present and returns the time it took.
     func pull(_ name: String) async throws -> Duration {
         try await ContinuousClock().measure {
             let request = CRI.PullImageRequest { $0.image = CRI.ImageSpec { $0.image = name } }

@@ -49,7 +49,7 @@ struct ClusterObserver {
         return view
     }
 
-    /// What the API server says of itself at its Service's address.
+    /// The API server's health response at its Service's cluster IP.
     private func health(at address: String) async -> String {
         guard let http = try? self.cluster.makeHTTPClient(at: .tcp(host: address, port: 443)) else {
             return Self.nothing

@@ -1,4 +1,4 @@
-/// What its users see of a cluster: what the Services answer, and how the pods are. Pure.
+/// The user-visible state of a cluster: Service responses and pod states. Pure.
 struct ClusterView: Equatable, Sendable {
     struct Pod: Equatable, Sendable {
         var uid: String
@@ -7,7 +7,7 @@ struct ClusterView: Equatable, Sendable {
         /// Somebody deletes it, as evictions do.
         var isEnding = false
 
-        /// What became of the pod; nil when it is as it was.
+        /// Describes the change to the pod; nil when it is unchanged.
         fileprivate func change(since before: Pod) -> String? {
             if self.uid != before.uid { return "was replaced" }
             if self.isEnding { return "is being deleted" }
@@ -20,7 +20,7 @@ struct ClusterView: Equatable, Sendable {
     var answers: [String: String] = [:]
     var pods: [String: Pod] = [:]
 
-    /// What is not as it was before: a line for each Service, and for each pod.
+    /// The differences from an earlier view: one line per changed Service and per changed pod.
     func changes(since before: ClusterView) -> (services: [String], pods: [String]) {
         var changes: (services: [String], pods: [String]) = ([], [])
         for (name, answer) in before.answers.sorted(by: { $0.key < $1.key }) {

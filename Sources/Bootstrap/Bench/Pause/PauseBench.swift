@@ -6,22 +6,22 @@ internal import KubernetesClient
 /// next to no processor time for another. Its Services must answer as before, and no pod may have been restarted,
 /// evicted or replaced.
 struct PauseBench {
-    /// How long all must be as before to count as settled: what was decided meanwhile shows by then.
+    /// The time the cluster must stay in its original state to count as settled: decisions made meanwhile show by then.
     private static let steadyTime = Duration.seconds(2)
-    /// How long that may take.
+    /// Timeout for the cluster to settle.
     private static let settleTime = Duration.seconds(120)
 
     var pause: Duration
     var starvation: Duration
-    /// How many programs starve the cluster.
+    /// The number of busy processes that starve the cluster.
     var busyProcesses: Int
 
-    /// How the cluster was some time after a phase.
+    /// The cluster's state some time after a phase.
     private struct Outcome {
         var view: ClusterView
-        /// What is not as before.
+        /// The differences from the original state.
         var changes: (services: [String], pods: [String])
-        /// When all was, after the phase; nil: never.
+        /// The recovery time after the phase; nil if the cluster never recovered.
         var time: Duration?
     }
 

@@ -8,9 +8,9 @@ struct PauseBenchCommand: AsyncParsableCommand {
         abstract: "Stop a cluster, then starve it, and see that its Services answer as before and no pod has restarted."
     )
 
-    @Option(help: "For how long the cluster is stopped.") var pauseMinutes = 10.0
-    @Option(help: "For how long it is starved after that.") var starveMinutes = 10.0
-    @Option(help: "Programs that starve it; by default eight for each processor.") var busyProcesses: Int?
+    @Option(help: "Minutes for which the cluster is paused.") var pauseMinutes = 10.0
+    @Option(help: "Minutes of CPU starvation after the pause.") var starveMinutes = 10.0
+    @Option(help: "Number of busy processes that starve the cluster; by default eight per CPU.") var busyProcesses: Int?
 
     func validate() throws {
         guard self.pauseMinutes > 0 else { throw ValidationError("--pause-minutes must be positive") }

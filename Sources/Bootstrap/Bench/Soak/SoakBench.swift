@@ -12,7 +12,7 @@ struct SoakBench {
 
     var rate: Int
     var duration: Duration
-    /// How many processes keep the processors busy.
+    /// The number of processes that keep the CPUs busy.
     var busyProcesses: Int
     /// Another build of martlet; nil: this one.
     var program: String?

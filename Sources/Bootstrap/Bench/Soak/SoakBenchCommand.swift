@@ -10,10 +10,10 @@ struct SoakBenchCommand: AsyncParsableCommand {
     )
 
     @Option(help: "Pods created each second, and deleted when they run.") var rate = 20
-    @Option(help: "For how long.") var minutes = 60.0
-    @Option(help: "Processes that keep the processors busy meanwhile; by default one for each.")
+    @Option(help: "Duration of the soak test in minutes.") var minutes = 60.0
+    @Option(help: "Number of processes that keep the CPUs busy meanwhile; by default one per CPU.")
     var busyProcesses: Int?
-    @Option(help: "Another build of martlet, its shim beside it: loaded alike first, and shown beside this one.")
+    @Option(help: "Another martlet binary, with its shim next to it, to run first under the same load and compare.")
     var beside: String?
 
     func validate() throws {

@@ -16,16 +16,16 @@ final class SoakPods: Sendable {
 
     private let state = Mutex(State())
 
-    /// How many are there.
+    /// The number of existing pods.
     var alive: Int { self.state.withLock { $0.alive.count } }
-    /// How many have come and gone.
+    /// The number of pods created and since deleted.
     var gone: Int { self.state.withLock { $0.gone } }
     /// Those that are there, some by name.
     var names: [String] { self.state.withLock { Array($0.alive.keys.sorted().prefix(5)) } }
-    /// What went wrong, if it did.
+    /// The failures so far, if any.
     var failures: [String] { self.state.withLock { $0.failed } }
 
-    /// How long pods took to run since this was last asked.
+    /// Returns the pod startup latencies recorded since the last call.
     func takeStarts() -> Samples {
         self.state.withLock { state in
             defer { state.starts = [] }

@@ -1,7 +1,7 @@
 internal import Foundation
 internal import Linux
 
-/// What a cluster and its pods hold of the machine at one moment.
+/// A snapshot of the host resources held by a cluster and its pods.
 struct SoakTraces: CustomStringConvertible {
     /// Caches fill while pods come and go; what is kept of each pod takes more than they do within an hour.
     private static let growthMax = 256 << 20
@@ -23,7 +23,8 @@ struct SoakTraces: CustomStringConvertible {
         self.residentBytes = resident.totalBytes
     }
 
-    /// Whether nothing is held that was not held before. Open files may be a few more, as connections come and go.
+    /// True if nothing has leaked since `before`. A few more file descriptors are tolerated, as connections come and
+    /// go.
     func isNoMore(than before: SoakTraces) -> Bool {
         self.shims <= before.shims && self.mounts <= before.mounts && self.links <= before.links
             && self.descriptors <= before.descriptors + 16

@@ -106,7 +106,7 @@ final class VitalSigns: Sendable {
         }
     }
 
-    /// How the cluster held.
+    /// Ends the observation and returns the cluster's health report.
     func end() async throws -> VitalSignsReport {
         let probes = try await self.probes()
         await self.client.shutdown()

@@ -1,6 +1,6 @@
-/// How a cluster held while it was observed, and whether that is good enough. Pure.
+/// A cluster's health during observation, and whether it is acceptable. Pure.
 struct VitalSignsReport: Sendable {
-    /// What `livez` must not take longer than, in 99 of 100 times.
+    /// The maximum p99 latency of `livez`.
     static let livezLatencyMax = Duration.seconds(1)
     /// Kubelets renew their leases every 10 s.
     static let renewalMax = Duration.seconds(15)
@@ -13,18 +13,18 @@ struct VitalSignsReport: Sendable {
         var undecided = 0
     }
 
-    /// How long `livez` took to answer.
+    /// The latencies of `livez`.
     var livez = Samples()
     var unanswered = 0
-    /// How far apart renewals of a node's lease were.
+    /// The intervals between renewals of a node's Lease.
     var renewals = Samples()
-    /// How many nodes have a lease.
+    /// The number of nodes with a Lease.
     var leases = 0
     var probes = Probes()
 
     var lateRenewals: Int { self.renewals.values.count { $0 > Self.renewalMax } }
 
-    /// What did not hold.
+    /// The criteria that were not met.
     var failures: [String] {
         var failures: [String] = []
         if self.unanswered > 0 || self.livez.values.isEmpty || self.livez.percentile(0.99) > Self.livezLatencyMax {
@@ -36,7 +36,7 @@ struct VitalSignsReport: Sendable {
         return failures
     }
 
-    /// What a table says of it.
+    /// The report as table rows.
     var rows: [(name: String, value: String)] {
         [
             ("livez, p50", self.livez.percentile(0.5).millisecondsText),

@@ -6,9 +6,9 @@ internal import Wire
 struct FailoverTrial {
     let cluster: StoreCluster
 
-    /// How long the client writes before the leader is killed.
+    /// The warm-up time, during which the client writes before the leader is killed.
     private static let warmUp = Duration.milliseconds(500)
-    /// How long after a write the next one is tried, whether the last was answered or not.
+    /// Interval between write attempts, whether or not the last was answered.
     private static let probeInterval = Duration.milliseconds(10)
     private static let patience = Duration.seconds(30)
 

@@ -13,16 +13,16 @@ struct StoreBenchCommand: AsyncParsableCommand {
     @Option(help: "The servers, as host:port separated by commas.") var endpoints: String?
     @Option(help: "Numbers of clients that put.") var clients = "1,100,1000"
     @Option(help: "Sizes of the values that are put, in bytes.") var valueSize = "256,4096"
-    @Option(help: "The servers' processes, to say what they cost.") var pid = ""
-    @Option(help: "The authority of the servers' certificates.") var cacert: String?
-    @Option(help: "A certificate to show.") var cert: String?
-    @Option(help: "The certificate's key.") var key: String?
+    @Option(help: "PIDs of the servers, to report their resource usage.") var pid = ""
+    @Option(help: "CA bundle for verifying the servers' certificates.") var cacert: String?
+    @Option(help: "Client certificate file.") var cert: String?
+    @Option(help: "Private key for --cert.") var key: String?
     @Option(help: "The rows to measure, by name: put,txn-put,range,…; all by default.") var rows = ""
     @Option(help: "Seconds for each row.") var seconds = 5.0
-    @Option(help: "Keys with which servers are started again; a tenth of them with large values.")
+    @Option(help: "Number of keys in the restart trial; the trial with large values uses a tenth as many.")
     var restartKeys = 1_000_000
-    @Option(help: "How often a leader is killed.") var failovers = 3
-    @Option(help: "Requests for each row, if they are over before the time is.") var requests: Int?
+    @Option(help: "Number of times the leader is killed.") var failovers = 3
+    @Option(help: "Maximum requests per row; the time limit still applies.") var requests: Int?
 
     func validate() throws {
         guard !Self.numbers(self.clients).isEmpty, !Self.numbers(self.valueSize).isEmpty, self.seconds > 0,

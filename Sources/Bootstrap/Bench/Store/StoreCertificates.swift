@@ -5,9 +5,9 @@ internal import Transport
 /// Certificates of one authority for a server on loopback and its clients, as files for the one and in memory for the
 /// other.
 struct StoreCertificates {
-    /// What the server is told of them: etcd's flags.
+    /// The server's TLS arguments, as etcd flags.
     let serverArguments: [String]
-    /// What clients show and whom they trust.
+    /// The clients' TLS configuration: client certificate and trusted CA.
     let client: TLSClientConfiguration
 
     init(in directory: String) throws {

@@ -21,7 +21,7 @@ struct StoreCluster {
         return .now
     }
 
-    /// What the processes take that run now.
+    /// Resource usage meters for the running processes.
     var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0.pid) } }
 
     func stop() async {

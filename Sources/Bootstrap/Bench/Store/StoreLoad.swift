@@ -4,7 +4,7 @@ internal import Wire
 
 /// Puts the load of one row on a server: every client sends its next request when it has the answer to the last.
 struct StoreLoad: Sendable {
-    /// What a client does over and over; the argument counts up.
+    /// The operation that a client repeats; the argument counts up.
     typealias Step = @Sendable (Int) async throws -> Void
 
     /// The keys and values that reads are of.
@@ -12,13 +12,13 @@ struct StoreLoad: Sendable {
     static let listedBytes = 4_096
     /// The size of values that are read one by one.
     static let readBytes = 256
-    /// How many keys writes go to.
+    /// The number of distinct keys written.
     private static let writtenKeys = 1_000
     private static let pageKeys: Int64 = 500
 
     var target: StoreTarget
     var duration: Duration
-    /// How many operations end a row before its time; nil for no such end.
+    /// The operation count that ends a row early; nil for no limit.
     var operationsMax: Int?
 
     /// Stores what reads are of.

@@ -1,6 +1,6 @@
 internal import Foundation
 
-/// What was measured for one row at one server.
+/// The measurements of one row on one server.
 struct StoreResult: Sendable {
     var row: StoreRow
     var operations: Int

@@ -39,7 +39,7 @@ struct StoreRow: Hashable, Sendable {
         ]
     }
 
-    /// How many operations end the row in any case: what writes leave behind has to fit into the servers' quotas.
+    /// The row's hard limit on operations: the written data must fit into the servers' quotas.
     var operationsMax: Int {
         switch self.kind {
         case .put, .guardedPut, .mixed: (128 << 20) / max(self.valueBytes, 1)
@@ -53,7 +53,7 @@ struct StoreRow: Hashable, Sendable {
         return self.valueBytes == 0 ? "\(self.name), \(clients)" : "\(self.name), \(clients), \(self.valueBytes) B"
     }
 
-    /// Whether it reads what has to be stored before.
+    /// True if the row reads data that must be stored beforehand.
     var readsStored: Bool {
         switch self.kind {
         case .get, .serializableGet, .range, .page, .mixed: true
@@ -61,7 +61,7 @@ struct StoreRow: Hashable, Sendable {
         }
     }
 
-    /// Whether the other row does the same at another setup.
+    /// True if the other row runs the same workload on another setup.
     func isCounterpart(of other: StoreRow) -> Bool {
         (self.kind, self.clients, self.valueBytes) == (other.kind, other.clients, other.valueBytes)
     }

@@ -19,7 +19,7 @@ final class StoreServers {
             }
         }
 
-        /// What comes before etcd's flags, which both understand, and after.
+        /// The server-specific arguments before and after the etcd flags, which both servers understand.
         fileprivate var ownArguments: (before: [String], after: [String]) {
             switch self {
             case .etcd: ([], ["--log-level", "error"])

@@ -1,4 +1,4 @@
-/// How the servers stand at which a row is measured.
+/// The server topology and TLS mode with which a row is measured.
 enum StoreSetup: Hashable, Sendable, CaseIterable {
     /// One server in plaintext.
     case single

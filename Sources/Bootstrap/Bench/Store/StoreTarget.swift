@@ -11,7 +11,7 @@ struct StoreTarget: Sendable {
     private let endpointCount: Int
     private let transports: [HTTPClient]
 
-    /// How many connections carry the load of one endpoint: few, for the load shares the processors with the server.
+    /// Connections per endpoint: few, because the load generator shares the CPUs with the server.
     private static let connectionsPerEndpoint = 2
 
     init(
@@ -31,7 +31,7 @@ struct StoreTarget: Sendable {
         self.meters = pids.map { ProcessMeter(pid: $0) }
     }
 
-    /// What can be measured at it: clients are spread over members if there are several.
+    /// The setup that this target provides: clients are spread over the members if there are several.
     var setup: StoreSetup { self.endpointCount >= 3 ? .members : .single }
 
     /// A connection for a client, to the first endpoint or spread over all.
@@ -51,7 +51,7 @@ struct StoreTarget: Sendable {
 }
 
 extension StoreTarget {
-    /// Whether the server at an endpoint serves requests by now.
+    /// True if the server at an endpoint is ready to serve requests.
     func answers(at endpoint: Int) async -> Bool {
         let request = StoreRequests.get(StoreRequests.key("ready", 0), isSerializable: false)
         let client = self.client(endpoint, spread: true)

@@ -1,11 +1,11 @@
 internal import Foundation
 
-/// How long something took, each time that it was done.
+/// The durations of a trial's repetitions.
 struct TrialResult: Sendable {
     var durations: [Duration]
-    /// What else there is to say.
+    /// An additional remark.
     var note: String
-    /// What the processes had in memory of their own, if that was measured.
+    /// The processes' anonymous memory, if measured.
     var anonymousBytes = 0
 
     private var median: Duration { self.durations.sorted()[self.durations.count / 2] }

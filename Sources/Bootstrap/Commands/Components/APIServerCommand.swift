@@ -13,17 +13,17 @@ struct APIServerCommand: AsyncParsableCommand {
         abstract: "Run the API server alone, on an etcd cluster or on a store of its own."
     )
 
-    @Option(help: "Where the embedded store is kept; without --etcd-servers.") var dataDir: String?
+    @Option(help: "Data directory of the embedded store, used without --etcd-servers.") var dataDir: String?
     @Option(help: "The URLs of an etcd cluster, separated by commas.") var etcdServers: String?
-    @Option(help: "The authority of the etcd cluster.") var etcdCafile: String?
-    @Option(help: "What to show to the etcd cluster.") var etcdCertfile: String?
-    @Option(help: "The key of what to show to the etcd cluster.") var etcdKeyfile: String?
-    @Option(help: "The address to listen at.") var bindAddress = "0.0.0.0"
-    @Option(help: "The port to listen at.") var securePort = 6443
-    @Option(help: "The server's certificate.") var tlsCertFile: String?
-    @Option(help: "The certificate's key.") var tlsPrivateKeyFile: String?
-    @Option(help: "The authority of clients.") var clientCaFile: String?
-    @Option(help: "The address to announce the server at.") var advertiseAddress: String?
+    @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
+    @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
+    @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
+    @Option(help: "Listen address.") var bindAddress = "0.0.0.0"
+    @Option(help: "HTTPS listen port.") var securePort = 6443
+    @Option(help: "Serving certificate (PEM).") var tlsCertFile: String?
+    @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
+    @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
+    @Option(help: "Address at which the API server is advertised to the cluster.") var advertiseAddress: String?
     @OptionGroup var tokens: APIServerTokenFlags
     @OptionGroup var services: APIServerServiceFlags
     @OptionGroup var kubelets: APIServerKubeletFlags
@@ -32,7 +32,7 @@ struct APIServerCommand: AsyncParsableCommand {
     @OptionGroup var aggregation: AggregationFlags
     @OptionGroup var requests: RequestFlags
     @OptionGroup var features: FeatureGateFlags
-    @Option(help: "A file of kind EncryptionConfiguration: what the store keeps encrypted, and how.")
+    @Option(help: "EncryptionConfiguration file: the resources encrypted at rest and their providers.")
     var encryptionProviderConfig: String?
     @OptionGroup var logging: LoggingFlags
 

@@ -2,11 +2,11 @@ internal import APIServer
 internal import ArgumentParser
 internal import Transport
 
-/// How the API server reaches kubelets, for logs, `exec` and the proxy of nodes: the flags of kube-apiserver.
+/// The kube-apiserver flags for connecting to kubelets, for logs, `exec` and the node proxy.
 struct APIServerKubeletFlags: ParsableArguments {
-    @Option(help: "What to show to kubelets.") var kubeletClientCertificate: String?
-    @Option(help: "The key of what to show to kubelets.") var kubeletClientKey: String?
-    @Option(help: "Who vouches for kubelets' certificates; by default any is taken.")
+    @Option(help: "Client certificate for kubelets (PEM).") var kubeletClientCertificate: String?
+    @Option(help: "Private key for --kubelet-client-certificate.") var kubeletClientKey: String?
+    @Option(help: "CA bundle for verifying kubelets' certificates; by default any is accepted.")
     var kubeletCertificateAuthority: String?
 
     func apply(to configuration: inout APIServer.Configuration, _ files: CertificateFiles) throws {

@@ -1,10 +1,10 @@
 internal import APIServer
 internal import ArgumentParser
 
-/// What services get: the flags of kube-apiserver.
+/// The kube-apiserver flags for the cluster IP and NodePort ranges.
 struct APIServerServiceFlags: ParsableArguments {
-    @Option(help: "The addresses of services.") var serviceClusterIpRange = "10.96.0.0/12"
-    @Option(help: "The numbers of services' ports on nodes: 30000-32767, 30000+100.")
+    @Option(help: "CIDR range for Service cluster IPs.") var serviceClusterIpRange = "10.96.0.0/12"
+    @Option(help: "NodePort range, as 30000-32767 or 30000+100.")
     var serviceNodePortRange = "30000-32767"
 
     func apply(to configuration: inout APIServer.Configuration) throws {

@@ -4,12 +4,12 @@ internal import Identity
 
 /// The tokens of service accounts: the flags of kube-apiserver.
 struct APIServerTokenFlags: ParsableArguments {
-    @Option(help: "Signs the tokens of service accounts.") var serviceAccountSigningKeyFile: String?
-    @Option(help: "Keys or certificates that verify those tokens; by default the signing key. May be repeated.")
+    @Option(help: "Private key for signing service account tokens.") var serviceAccountSigningKeyFile: String?
+    @Option(help: "Keys or certificates to verify service account tokens; default: the signing key. Repeatable.")
     var serviceAccountKeyFile: [String] = []
-    @Option(help: "Who tokens say they come from. May be repeated: new tokens name the first, and all are taken.")
+    @Option(help: "Issuer of service account tokens. Repeatable: new tokens carry the first, all are accepted.")
     var serviceAccountIssuer = ["https://kubernetes.default.svc.cluster.local"]
-    @Option(help: "Where others are told to find the keys that verify the tokens; by default at the issuer.")
+    @Option(help: "Advertised JWKS URI for verifying service account tokens; by default at the issuer.")
     var serviceAccountJwksUri: String?
 
     func apply(to configuration: inout APIServer.Configuration) async throws {

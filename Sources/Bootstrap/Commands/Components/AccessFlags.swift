@@ -1,33 +1,34 @@
 internal import APIServer
 internal import ArgumentParser
 
-/// Who clients are, and what they may do: the flags of kube-apiserver.
+/// The kube-apiserver flags for authentication and authorization.
 struct AccessFlags: ParsableArguments {
-    @Option(help: "Who decides on requests, in this order: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny.")
+    @Option(help: "Authorizers, consulted in the order given: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny.")
     var authorizationMode: String?
-    @Option(help: "A file of kind AuthorizationConfiguration: who decides on requests.")
+    @Option(help: "AuthorizationConfiguration file: the chain of authorizers.")
     var authorizationConfig: String?
-    @Option(help: "A file of kind AuthenticationConfiguration: identity providers, and who may be anonymous.")
+    @Option(help: "AuthenticationConfiguration file: identity providers and anonymous access.")
     var authenticationConfig: String?
-    @Option(help: "The kubeconfig of the server that the mode Webhook asks.")
+    @Option(help: "Kubeconfig of the authorization webhook, for mode Webhook.")
     var authorizationWebhookConfigFile: String?
-    @Option(help: "The kubeconfig of a server that knows users by bearer tokens.")
+    @Option(help: "Kubeconfig of the webhook that authenticates bearer tokens.")
     var authenticationTokenWebhookConfigFile: String?
-    @Option(help: "A file of tokens: token,user,uid,\"group1,group2\".") var tokenAuthFile: String?
-    @Flag(help: "Take the tokens of secrets of type bootstrap.kubernetes.io/token.") var enableBootstrapTokenAuth =
+    @Option(help: "Static token file: token,user,uid,\"group1,group2\".") var tokenAuthFile: String?
+    @Flag(help: "Accept bootstrap tokens from Secrets of type bootstrap.kubernetes.io/token.")
+    var enableBootstrapTokenAuth =
         false
-    @Option(help: "Whether requests may be anonymous: true, false; by default only for health and version.")
+    @Option(help: "Allow anonymous requests: true or false; by default only for health and version.")
     var anonymousAuth: Bool?
-    @Option(help: "Whom tokens must be meant for, separated by commas.") var apiAudiences: String?
-    @Option(help: "The URL of an identity provider.") var oidcIssuerUrl: String?
-    @Option(help: "Whom the provider's tokens must be meant for.") var oidcClientId: String?
-    @Option(help: "Who vouches for the provider's certificate.") var oidcCaFile: String?
-    @Option(help: "The claim that is the user's name.") var oidcUsernameClaim = "sub"
-    @Option(help: "Put before the user's name; \"-\" for nothing.") var oidcUsernamePrefix: String?
-    @Option(help: "The claim that holds the user's groups.") var oidcGroupsClaim: String?
-    @Option(help: "Put before each group.") var oidcGroupsPrefix = ""
-    @Option(help: "How the provider's tokens may be signed, separated by commas.") var oidcSigningAlgs = "RS256"
-    @Option(help: "A claim that tokens must make: key=value.") var oidcRequiredClaim: [String] = []
+    @Option(help: "Accepted token audiences, separated by commas.") var apiAudiences: String?
+    @Option(help: "Issuer URL of the OIDC provider.") var oidcIssuerUrl: String?
+    @Option(help: "OIDC client ID: the audience that tokens must have.") var oidcClientId: String?
+    @Option(help: "CA bundle for verifying the OIDC provider (PEM).") var oidcCaFile: String?
+    @Option(help: "OIDC claim that holds the username.") var oidcUsernameClaim = "sub"
+    @Option(help: "Prefix for OIDC usernames; \"-\" for none.") var oidcUsernamePrefix: String?
+    @Option(help: "OIDC claim that holds the user's groups.") var oidcGroupsClaim: String?
+    @Option(help: "Prefix for OIDC group names.") var oidcGroupsPrefix = ""
+    @Option(help: "Accepted signing algorithms of OIDC tokens, separated by commas.") var oidcSigningAlgs = "RS256"
+    @Option(help: "Claim required in OIDC tokens, as key=value.") var oidcRequiredClaim: [String] = []
 
     func apply(to configuration: inout APIServer.Configuration) throws {
         try self.applyAuthorization(to: &configuration)

@@ -1,7 +1,7 @@
 internal import APIServer
 internal import ArgumentParser
 
-/// Which admission plugins see writes, and what these are told: the flags of kube-apiserver.
+/// The kube-apiserver flags that select and configure admission plugins.
 struct AdmissionFlags: ParsableArguments {
     @Option(help: "Admission plugins to run beside the default ones, separated by commas.")
     var enableAdmissionPlugins: [String] = []

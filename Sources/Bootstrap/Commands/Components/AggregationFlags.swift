@@ -3,16 +3,17 @@ internal import ArgumentParser
 
 /// By whose word users are known, and how the server itself speaks for users to others: the flags of kube-apiserver.
 struct AggregationFlags: ParsableArguments {
-    @Option(help: "Who vouches for a proxy that names users in headers.") var requestheaderClientCaFile: String?
-    @Option(help: "The names that the proxy's certificate may bear.") var requestheaderAllowedNames = ""
-    @Option(help: "The headers of the user's name.") var requestheaderUsernameHeaders = "X-Remote-User"
-    @Option(help: "The headers of the user's uid.") var requestheaderUidHeaders = ""
-    @Option(help: "The headers of the user's groups.") var requestheaderGroupHeaders = "X-Remote-Group"
-    @Option(help: "What headers of extra attributes begin with.")
+    @Option(help: "CA bundle for verifying the front proxy, which identifies users in headers.")
+    var requestheaderClientCaFile: String?
+    @Option(help: "Common names allowed in the front proxy's certificate.") var requestheaderAllowedNames = ""
+    @Option(help: "Request headers that carry the username.") var requestheaderUsernameHeaders = "X-Remote-User"
+    @Option(help: "Request headers that carry the user's UID.") var requestheaderUidHeaders = ""
+    @Option(help: "Request headers that carry the user's groups.") var requestheaderGroupHeaders = "X-Remote-Group"
+    @Option(help: "Prefixes of the request headers that carry extra user attributes.")
     var requestheaderExtraHeadersPrefix = "X-Remote-Extra-"
-    @Option(help: "What the server shows to servers of further API groups.") var proxyClientCertFile: String?
-    @Option(help: "The key of what the server shows to them.") var proxyClientKeyFile: String?
-    @Flag(help: "Reach servers of further API groups at their endpoints rather than at their cluster IPs.")
+    @Option(help: "Client certificate for aggregated API servers (PEM).") var proxyClientCertFile: String?
+    @Option(help: "Private key for --proxy-client-cert-file.") var proxyClientKeyFile: String?
+    @Flag(help: "Reach aggregated API servers at their endpoints rather than their cluster IPs.")
     var enableAggregatorRouting = false
 
     func apply(to configuration: inout APIServer.Configuration, _ files: CertificateFiles) throws {

@@ -8,10 +8,10 @@ struct AuditFlags: ParsableArguments {
 
     @Option(help: "The audit policy, a file of kind Policy of audit.k8s.io/v1: which requests are logged.")
     var auditPolicyFile: String?
-    @Option(help: "The audit log; \"-\" for standard output, nothing for none.") var auditLogPath: String?
-    @Option(help: "Megabytes at which the audit log is put aside; 0 for 100.") var auditLogMaxsize: Int?
-    @Option(help: "How many audit logs that were put aside are kept; 0 for all.") var auditLogMaxbackup: Int?
-    @Option(help: "How many days audit logs that were put aside are kept; 0 for good.") var auditLogMaxage: Int?
+    @Option(help: "Path of the audit log; \"-\" for standard output, empty for no log.") var auditLogPath: String?
+    @Option(help: "Size in megabytes at which the audit log is rotated; 0 for 100.") var auditLogMaxsize: Int?
+    @Option(help: "Number of rotated audit logs to keep; 0 for all.") var auditLogMaxbackup: Int?
+    @Option(help: "Days to keep rotated audit logs; 0 for no limit.") var auditLogMaxage: Int?
     @Option(help: "The format of the audit log: json.") var auditLogFormat = "json"
 
     /// The flags as they were given, by name.

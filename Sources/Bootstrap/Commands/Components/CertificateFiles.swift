@@ -10,7 +10,7 @@ final class CertificateFiles: Sendable {
     private struct Followed {
         let certificate: RenewableCertificate
         let read: @Sendable () throws -> KeyPair
-        /// What was wrong when the files were last read; told once.
+        /// The error from the last read of the files; reported once.
         var problem: String?
     }
 
@@ -36,7 +36,7 @@ final class CertificateFiles: Sendable {
         }
     }
 
-    /// What `read` finds now, and from then on whenever it finds something else.
+    /// Returns the certificate that `read` loads now, updated whenever it loads a different one.
     func follow(_ read: @escaping @Sendable () throws -> KeyPair) throws -> RenewableCertificate {
         let certificate = RenewableCertificate(try read())
         self.followed.withLock { $0.append(Followed(certificate: certificate, read: read)) }

@@ -4,16 +4,16 @@ internal import KubernetesClient
 internal import Logging
 internal import Transport
 
-/// How a component reaches the API server.
+/// The flags for a component's connection to the API server.
 struct ClientFlags: ParsableArguments {
-    @Option(help: "The kubeconfig that says where the API server is and who this component is.")
+    @Option(help: "Kubeconfig with the API server's address and this component's credentials.")
     var kubeconfig: String
 
     func client(_ component: String, _ files: CertificateFiles, _ logger: Logger) throws -> KubernetesClient {
         try KubernetesClient(self.configuration(component, files), logger: logger)
     }
 
-    /// Where the API server is, and a certificate that is read anew as it changes.
+    /// The client configuration: the API server's address, and a certificate that is reloaded when it changes.
     func configuration(_ component: String, _ files: CertificateFiles) throws -> ClientConfiguration {
         let connection = try Self.connection(self.kubeconfig)
         var configuration = try ClientConfiguration(connection, userAgent: "martlet-\(component)")

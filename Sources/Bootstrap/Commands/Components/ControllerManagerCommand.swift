@@ -11,12 +11,12 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var clientFlags: ClientFlags
-    @Option(help: "The authority by which pods verify the API server.") var rootCaFile: String
-    @Option(help: "The addresses of pods.") var clusterCidr = "10.244.0.0/16"
-    @Option(help: "The authority that signs certificates on request.") var clusterSigningCertFile: String?
-    @Option(help: "The key of that authority.") var clusterSigningKeyFile: String?
+    @Option(help: "Root CA bundle with which pods verify the API server.") var rootCaFile: String
+    @Option(help: "CIDR range for pod IPs.") var clusterCidr = "10.244.0.0/16"
+    @Option(help: "CA certificate for signing CertificateSigningRequests.") var clusterSigningCertFile: String?
+    @Option(help: "Private key for --cluster-signing-cert-file.") var clusterSigningKeyFile: String?
     @OptionGroup var nodeFlags: NodeLifecycleFlags
-    @Option(help: "Whether each controller has a service account of its own: true or false.")
+    @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
     @OptionGroup var logging: LoggingFlags
 

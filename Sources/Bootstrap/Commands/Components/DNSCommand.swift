@@ -12,11 +12,12 @@ struct DNSCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var clientFlags: ClientFlags
-    @Option(help: "The address to listen at.") var address = "0.0.0.0"
-    @Option(help: "The port to listen at.") var port = 53
-    @Option(help: "The cluster's domain.") var clusterDomain = "cluster.local"
-    @Option(help: "Names the servers to ask for other names.") var resolvConf = "/etc/resolv.conf"
-    @Option(help: "Clients that are answered, beside this machine: addresses and CIDRs, separated by commas.")
+    @Option(help: "Listen address.") var address = "0.0.0.0"
+    @Option(help: "Listen port.") var port = 53
+    @Option(help: "The cluster's DNS domain.") var clusterDomain = "cluster.local"
+    @Option(help: "resolv.conf file listing the upstream servers for names outside the cluster.") var resolvConf =
+        "/etc/resolv.conf"
+    @Option(help: "Clients allowed to query, besides this machine: addresses and CIDRs, separated by commas.")
     var allowQuery = "10.244.0.0/16"
     @OptionGroup var logging: LoggingFlags
 

@@ -4,19 +4,24 @@ internal import Kubelet
 
 /// The kubelet's flags for what it does when the node runs out of something.
 struct EvictionFlags: ParsableArguments {
-    @Option(help: "Shortages that evict pods at once, as memory.available<100Mi,nodefs.available<10%.")
+    @Option(help: "Hard eviction thresholds, which act at once, as memory.available<100Mi,nodefs.available<10%.")
     var evictionHard: String?
-    @Option(help: "Shortages that evict pods when they last, as memory.available<300Mi.") var evictionSoft = ""
-    @Option(help: "How long each of those must last, as memory.available=1m30s.") var evictionSoftGracePeriod = ""
-    @Option(help: "How much more is won back once a shortage was met, as memory.available=50Mi.")
+    @Option(help: "Soft eviction thresholds, which act after a grace period, as memory.available<300Mi.")
+    var evictionSoft = ""
+    @Option(help: "Grace period of each soft eviction threshold, as memory.available=1m30s.")
+    var evictionSoftGracePeriod = ""
+    @Option(help: "Amount to reclaim beyond an eviction threshold once it is met, as memory.available=50Mi.")
     var evictionMinimumReclaim = ""
-    @Option(help: "How long the node calls itself short after it no longer is.")
+    @Option(help: "Time a node keeps a pressure condition after the pressure ends.")
     var evictionPressureTransitionPeriod = "5m0s"
-    @Option(help: "The longest grace, in seconds, of a pod that a lasting shortage evicts.")
+    @Option(help: "Cap on a pod's termination grace period in a soft eviction, in seconds.")
     var evictionMaxPodGracePeriod: Int64 = 0
-    @Option(help: "Unused images go when their disk is as full as this, in percent.") var imageGcHighThreshold = 85
-    @Option(help: "Unused images go until their disk is only as full as this, in percent.") var imageGcLowThreshold = 80
-    @Option(help: "Unused images younger than this stay.") var minimumImageTtlDuration = "2m0s"
+    @Option(help: "Disk usage, in percent, at which garbage collection of unused images starts.")
+    var imageGcHighThreshold = 85
+    @Option(help: "Disk usage, in percent, at which garbage collection of unused images stops.")
+    var imageGcLowThreshold = 80
+    @Option(help: "Age below which unused images are exempt from garbage collection.") var minimumImageTtlDuration =
+        "2m0s"
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         if self.evictionHard != nil || !self.evictionSoft.isEmpty {

@@ -2,17 +2,19 @@ internal import ArgumentParser
 internal import Core
 internal import Kubelet
 
-/// Who may ask the kubelet's server, by the flags of the kubelet.
+/// The kubelet flags for authentication and authorization on its server.
 struct KubeletAccessFlags: ParsableArguments {
-    @Option(help: "Whether requests without credentials are the user system:anonymous: true or false.")
+    @Option(help: "Treat requests without credentials as the user system:anonymous: true or false.")
     var anonymousAuth = false
-    @Option(help: "Whether the API server is asked about bearer tokens: true or false.")
+    @Option(help: "Authenticate bearer tokens through the API server (TokenReview): true or false.")
     var authenticationTokenWebhook = true
-    @Option(help: "How long an answer about a token holds.") var authenticationTokenWebhookCacheTtl = "2m0s"
-    @Option(help: "AlwaysAllow or Webhook: whether the API server is asked what a user may do.")
+    @Option(help: "Cache TTL of token authentication results.") var authenticationTokenWebhookCacheTtl = "2m0s"
+    @Option(help: "Authorization mode: AlwaysAllow, or Webhook to ask the API server.")
     var authorizationMode = "Webhook"
-    @Option(help: "How long a yes holds.") var authorizationWebhookCacheAuthorizedTtl = "5m0s"
-    @Option(help: "How long a no holds.") var authorizationWebhookCacheUnauthorizedTtl = "30s"
+    @Option(help: "Cache TTL of authorization decisions that allow a request.")
+    var authorizationWebhookCacheAuthorizedTtl = "5m0s"
+    @Option(help: "Cache TTL of authorization decisions that deny a request.")
+    var authorizationWebhookCacheUnauthorizedTtl = "30s"
 
     func apply(to options: inout Kubelet.AccessOptions) throws {
         guard let authorization = Kubelet.AccessOptions.Authorization(rawValue: self.authorizationMode) else {

@@ -2,21 +2,21 @@ internal import ArgumentParser
 internal import Kubelet
 internal import Transport
 
-/// Where the kubelet's certificates come from, by the flags of the kubelet.
+/// The kubelet flags for its client and serving certificates.
 struct KubeletCertificateFlags: ParsableArguments {
-    @Option(help: "By which a new node gets its kubeconfig and certificate: a kubeconfig with a bootstrap token.")
+    @Option(help: "Kubeconfig with a bootstrap token, used to get a new node's kubeconfig and certificate.")
     var bootstrapKubeconfig: String?
-    @Option(defaultAsFlag: true, help: "Whether the client certificate is renewed before it lapses.")
+    @Option(defaultAsFlag: true, help: "Rotate the client certificate before it expires.")
     var rotateCertificates: Bool?
     @Option(
         defaultAsFlag: true,
-        help: "Whether the server's certificate comes from the API server, and is renewed before it lapses."
+        help: "Request the serving certificate from the API server and rotate it before it expires."
     )
     var rotateServerCertificates: Bool?
-    @Option(help: "Where certificates are kept; by default pki in --root-dir.") var certDir: String?
-    @Option(help: "The server's certificate; by default one that it signs itself.") var tlsCertFile: String?
-    @Option(help: "The certificate's key.") var tlsPrivateKeyFile: String?
-    @Option(help: "The authority of the server's clients.") var clientCaFile: String?
+    @Option(help: "Certificate directory; by default pki in --root-dir.") var certDir: String?
+    @Option(help: "Serving certificate (PEM); by default a self-signed one.") var tlsCertFile: String?
+    @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
+    @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         configuration.certificateDirectory = self.certDir ?? "\(configuration.rootDirectory)/pki"

@@ -3,12 +3,12 @@ internal import Kubelet
 
 /// The kubelet's flags for the control groups of pods and of those beside them.
 struct KubeletCgroupFlags: ParsableArguments {
-    @Option(help: "cgroupfs, or systemd: who makes control groups, unless the runtime says so itself.")
+    @Option(help: "Cgroup driver, unless the runtime reports its own: cgroupfs or systemd.")
     var cgroupDriver = "cgroupfs"
-    @Option(help: "The control group that kubepods, the one of all pods, is in.") var cgroupRoot = ""
-    @Option(help: "Whether pods have control groups by their classes: true or false.") var cgroupsPerQos = true
-    @Option(help: "Whether limits of CPU time hold: true or false.") var cpuCfsQuota = true
-    @Option(help: "Processes and threads that a pod may have; -1 for any number.") var podMaxPids: Int64 = -1
+    @Option(help: "Parent of kubepods, the cgroup of all pods.") var cgroupRoot = ""
+    @Option(help: "Give pods cgroups grouped by QoS class: true or false.") var cgroupsPerQos = true
+    @Option(help: "Enforce CPU limits with CFS quota: true or false.") var cpuCfsQuota = true
+    @Option(help: "PID limit per pod (processes and threads); -1 for no limit.") var podMaxPids: Int64 = -1
     @Option(
         help: """
             Who is held to their part of the node: pods, system-reserved, kube-reserved, the latter two also with \
@@ -16,8 +16,8 @@ struct KubeletCgroupFlags: ParsableArguments {
             """
     )
     var enforceNodeAllocatable = "pods"
-    @Option(help: "The control group of the node's own programs.") var kubeReservedCgroup = ""
-    @Option(help: "The control group of the system.") var systemReservedCgroup = ""
+    @Option(help: "Cgroup of the node's Kubernetes daemons.") var kubeReservedCgroup = ""
+    @Option(help: "Cgroup of the system daemons.") var systemReservedCgroup = ""
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         guard let driver = CgroupDriver(rawValue: self.cgroupDriver) else {

@@ -10,24 +10,25 @@ struct KubeletCommand: AsyncParsableCommand {
         abstract: "Run the kubelet alone, on any CRI runtime."
     )
 
-    @Option(help: "The kubeconfig that says where the API server is and who this node is; without it, static pods run.")
+    @Option(help: "Kubeconfig with the API server's address and node credentials; without it, only static pods.")
     var kubeconfig: String?
-    @Option(help: "A file of kind KubeletConfiguration; what flags say as well, they say in its place.")
+    @Option(help: "KubeletConfiguration file; flags override its fields.")
     var config: String?
-    @Option(help: "The runtime's socket.") var containerRuntimeEndpoint = "unix:///run/martlet/runtime.sock"
-    @Option(help: "The node's name; by default the machine's.") var hostnameOverride: String?
-    @Option(help: "The node's address.") var nodeIp: String?
-    @Option(help: "Where pods' volumes are kept.") var rootDir = "/var/lib/martlet/kubelet"
-    @Option(help: "Where manifests of static pods are.") var podManifestPath: String?
-    @Option(help: "What pods resolve names with.") var clusterDns = "10.96.0.10"
-    @Option(help: "The cluster's domain.") var clusterDomain = "cluster.local"
-    @Option(help: "The file that says what the node itself resolves names with.") var resolvConf = "/etc/resolv.conf"
-    @Option(help: "Where containers' logs are kept.") var podLogsDir = "/var/log/pods"
-    @Option(help: "A log that grows larger is set aside.") var containerLogMaxSize = "10Mi"
-    @Option(help: "How many files of one log are kept.") var containerLogMaxFiles = 5
+    @Option(help: "CRI socket of the container runtime.") var containerRuntimeEndpoint =
+        "unix:///run/martlet/runtime.sock"
+    @Option(help: "Node name; by default the hostname.") var hostnameOverride: String?
+    @Option(help: "The node's IP address.") var nodeIp: String?
+    @Option(help: "The kubelet's root directory, which holds pod volumes.") var rootDir = "/var/lib/martlet/kubelet"
+    @Option(help: "Path of the static pod manifests.") var podManifestPath: String?
+    @Option(help: "Cluster DNS server address for pods.") var clusterDns = "10.96.0.10"
+    @Option(help: "The cluster's DNS domain.") var clusterDomain = "cluster.local"
+    @Option(help: "The node's own resolv.conf file.") var resolvConf = "/etc/resolv.conf"
+    @Option(help: "Directory for container logs.") var podLogsDir = "/var/log/pods"
+    @Option(help: "Size above which a container log is rotated.") var containerLogMaxSize = "10Mi"
+    @Option(help: "Number of log files to keep per container.") var containerLogMaxFiles = 5
     @Option(help: "The kubelet's port.") var port = 10250
-    @Option(help: "The address of that port.") var address = "0.0.0.0"
-    @Option(help: "Whether the runtime's seccomp profile is that of containers without one: true or false.")
+    @Option(help: "Listen address for --port.") var address = "0.0.0.0"
+    @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = false
     @OptionGroup(title: "Node") var node: KubeletNodeFlags
     @OptionGroup(title: "Control groups") var cgroups: KubeletCgroupFlags
@@ -75,7 +76,7 @@ struct KubeletCommand: AsyncParsableCommand {
         }
     }
 
-    /// What the flags come to.
+    /// The kubelet configuration built from the flags.
     func settings() throws -> Kubelet.Configuration {
         let socket = self.containerRuntimeEndpoint
         var configuration = Kubelet.Configuration(

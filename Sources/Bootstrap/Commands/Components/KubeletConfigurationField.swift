@@ -6,7 +6,7 @@ struct KubeletConfigurationField {
     var flag: String
     var form: Form
 
-    /// How a field's value becomes a flag's.
+    /// The conversion from a field's value to a flag's.
     enum Form: Equatable {
         case text
         /// Relative to the file.

@@ -11,7 +11,7 @@ struct KubeletConfigurationFile {
     private(set) var arguments: [String] = []
     /// The fields that say something, but not to this kubelet.
     private(set) var fieldsWithoutEffect: [String] = []
-    /// What relative paths start from.
+    /// The base directory for relative paths.
     private let directory: String
 
     init(path: String) throws {
@@ -53,7 +53,7 @@ struct KubeletConfigurationFile {
         }
     }
 
-    /// Whether a value is as good as none: tools write many fields with those.
+    /// True for a zero value, which counts as unset: tools write many fields with those.
     private static func isEmpty(_ value: JSONValue) -> Bool {
         switch value {
         case .null, .integer(0), .bool(false), .string(""), .string("0s"), .string("0"): true

@@ -3,15 +3,15 @@ internal import Kubelet
 internal import KubernetesAPI
 internal import Wire
 
-/// How the kubelet makes its node known, by the flags of the kubelet.
+/// The kubelet flags for node registration.
 struct KubeletNodeFlags: ParsableArguments {
-    @Option(help: "Whether the kubelet makes the node's object: true or false.") var registerNode = true
+    @Option(help: "Create the Node object for this node: true or false.") var registerNode = true
     @Option(help: "Labels of a new node, as key=value,key=value.") var nodeLabels = ""
     @Option(help: "Taints of a new node, as key=value:effect,key:effect.") var registerWithTaints = ""
-    @Option(help: "What the cloud calls the machine.") var providerId = ""
-    @Option(help: "How many pods the node runs.") var maxPods = 110
-    @Option(help: "The port that tells whether the kubelet lives; 0 for none.") var healthzPort = 10248
-    @Option(help: "The address of that port.") var healthzBindAddress = "127.0.0.1"
+    @Option(help: "The cloud provider's ID for this machine.") var providerId = ""
+    @Option(help: "Maximum number of pods on the node.") var maxPods = 110
+    @Option(help: "Port of the kubelet's healthz endpoint; 0 for none.") var healthzPort = 10248
+    @Option(help: "Listen address for --healthz-port.") var healthzBindAddress = "127.0.0.1"
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         guard self.maxPods >= 0 else { throw ValidationError("--max-pods must not be negative") }

@@ -3,19 +3,20 @@ internal import Core
 internal import Kubelet
 internal import KubernetesAPI
 
-/// What the kubelet keeps from pods, and how it gives out CPUs and devices, by the flags of the kubelet.
+/// The kubelet flags for reserved resources and for CPU and device allocation.
 struct KubeletResourceFlags: ParsableArguments {
-    @Option(help: "none, or static: whole CPUs for containers of the class Guaranteed that ask for them.")
+    @Option(help: "CPU manager policy: none, or static to pin Guaranteed containers that request whole CPUs.")
     var cpuManagerPolicy = "none"
-    @Option(help: "How often containers are put back to their CPUs.") var cpuManagerReconcilePeriod = "10s"
-    @Option(help: "The CPUs that pods may not have for themselves, as 0-1,4.") var reservedCpus = ""
-    @Option(help: "What is kept from pods for the node's own programs, as cpu=500m,memory=1Gi.") var kubeReserved = ""
-    @Option(help: "What is kept from pods for the system, as cpu=500m,memory=1Gi.") var systemReserved = ""
+    @Option(help: "Interval at which the CPU manager reconciles containers' cpusets.") var cpuManagerReconcilePeriod =
+        "10s"
+    @Option(help: "Reserved CPUs, never assigned exclusively to pods, as 0-1,4.") var reservedCpus = ""
+    @Option(help: "Resources reserved for the node's Kubernetes daemons, as cpu=500m,memory=1Gi.") var kubeReserved = ""
+    @Option(help: "Resources reserved for the system, as cpu=500m,memory=1Gi.") var systemReserved = ""
     @Option(
-        help: "How far CPUs and devices come from the same NUMA nodes: none, best-effort, restricted, single-numa-node."
+        help: "NUMA alignment policy for CPUs and devices: none, best-effort, restricted, single-numa-node."
     )
     var topologyManagerPolicy = "none"
-    @Option(help: "container or pod: for whom that is looked at.") var topologyManagerScope = "container"
+    @Option(help: "Scope of NUMA alignment: container or pod.") var topologyManagerScope = "container"
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         guard ["none", "static"].contains(self.cpuManagerPolicy) else {

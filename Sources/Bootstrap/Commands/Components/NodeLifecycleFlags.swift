@@ -4,16 +4,17 @@ internal import Core
 
 /// The flags of kube-controller-manager for nodes that fall silent, and for pods that have ended.
 struct NodeLifecycleFlags: ParsableArguments {
-    @Option(help: "How often the node controller looks at nodes.") var nodeMonitorPeriod = "5s"
-    @Option(help: "How long a node may be silent before it is marked unhealthy.") var nodeMonitorGracePeriod = "50s"
-    @Option(help: "How long a new node may be silent before it is marked unhealthy.")
+    @Option(help: "Interval at which the node controller checks nodes.") var nodeMonitorPeriod = "5s"
+    @Option(help: "Time without a heartbeat before a node is marked unhealthy.") var nodeMonitorGracePeriod = "50s"
+    @Option(help: "Time without a heartbeat before a new node is marked unhealthy.")
     var nodeStartupGracePeriod = "1m0s"
-    @Option(help: "Nodes a second that lose their pods in a healthy zone.") var nodeEvictionRate = 0.1
-    @Option(help: "Nodes a second that lose their pods in an unhealthy zone.") var secondaryNodeEvictionRate = 0.01
-    @Option(help: "The part of its nodes, at least 3, that makes a zone unhealthy when they are not ready.")
+    @Option(help: "Eviction rate in a healthy zone, in nodes per second.") var nodeEvictionRate = 0.1
+    @Option(help: "Eviction rate in an unhealthy zone, in nodes per second.") var secondaryNodeEvictionRate = 0.01
+    @Option(help: "Share of NotReady nodes (at least 3 nodes) that makes a zone unhealthy.")
     var unhealthyZoneThreshold = 0.55
-    @Option(help: "Nodes up to which no node of an unhealthy zone loses its pods.") var largeClusterSizeThreshold = 50
-    @Option(help: "Terminated pods beyond which the oldest are deleted; 0 for no limit.")
+    @Option(help: "Node count up to which evictions stop entirely in an unhealthy zone.")
+    var largeClusterSizeThreshold = 50
+    @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 12_500
 
     func apply(to configuration: inout ControllerManager.Configuration) throws {

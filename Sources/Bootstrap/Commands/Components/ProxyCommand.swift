@@ -7,10 +7,10 @@ struct ProxyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(commandName: "proxy", abstract: "Run the service proxy alone.")
 
     @OptionGroup var clientFlags: ClientFlags
-    @Option(help: "The node's name; by default the machine's.") var hostnameOverride: String?
-    @Option(help: "The addresses of pods.") var clusterCidr = "10.244.0.0/16"
-    @Option(help: "The addresses of this node's pods.") var nodeCidr = "10.244.0.0/24"
-    @Option(help: "The nftables table to keep.") var table = "martlet"
+    @Option(help: "Node name; by default the hostname.") var hostnameOverride: String?
+    @Option(help: "CIDR range for pod IPs.") var clusterCidr = "10.244.0.0/16"
+    @Option(help: "This node's pod CIDR.") var nodeCidr = "10.244.0.0/24"
+    @Option(help: "The nftables table to manage.") var table = "martlet"
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {

@@ -2,13 +2,13 @@ internal import APIServer
 internal import ArgumentParser
 internal import Core
 
-/// How many requests, for how long, and what is written down of them: the flags of kube-apiserver.
+/// The kube-apiserver flags for request concurrency, timeouts and audit logging.
 struct RequestFlags: ParsableArguments {
-    @Option(help: "What takes longer is given up, but for watches and streams: 1m0s.") var requestTimeout = "1m0s"
-    @Option(help: "Reads that run at a time; with the next flag, the seats that priority levels share.")
+    @Option(help: "Request timeout, as 1m0s; watches and streams are exempt.") var requestTimeout = "1m0s"
+    @Option(help: "Limit on in-flight reads; added to the next flag, the seats that priority levels share.")
     var maxRequestsInflight = 400
-    @Option(help: "Writes that run at a time.") var maxMutatingRequestsInflight = 200
-    @Option(help: "How long to serve on, with /readyz failing, after being told to stop: 10s.")
+    @Option(help: "Limit on in-flight writes.") var maxMutatingRequestsInflight = 200
+    @Option(help: "Time to keep serving, with /readyz failing, after being told to stop, as 10s.")
     var shutdownDelayDuration = "0s"
     @OptionGroup var audit: AuditFlags
 

@@ -8,14 +8,14 @@ struct RuntimeCommand: AsyncParsableCommand {
         abstract: "Run the container runtime alone: CRI on a unix socket."
     )
 
-    @Option(name: .shortAndLong, help: "The socket.") var address = "/run/martlet/runtime.sock"
-    @Option(help: "Where images and writable layers are kept.") var root = "/var/lib/martlet"
-    @Option(help: "Where sockets, mounts and namespaces of running pods are.") var state = "/run/martlet"
-    @Option(help: "Where CNI configurations are.") var cniConfDir = "/etc/cni/net.d"
-    @Option(help: "Who stands in for registries: a directory as containerd's certs.d.")
+    @Option(name: .shortAndLong, help: "Path of the CRI socket.") var address = "/run/martlet/runtime.sock"
+    @Option(help: "Directory for images and writable layers.") var root = "/var/lib/martlet"
+    @Option(help: "Directory for the sockets, mounts and namespaces of running pods.") var state = "/run/martlet"
+    @Option(help: "CNI configuration directory.") var cniConfDir = "/etc/cni/net.d"
+    @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
     var registryConfigPath = "/etc/martlet/certs.d"
-    @Option(help: "Another shim of containerd's to run pods with, by its path.") var shim: String?
-    @Option(help: "The OCI runtime's program; by default the one that works here.") var ociRuntime: String?
+    @Option(help: "Path of an alternative containerd shim to run pods with.") var shim: String?
+    @Option(help: "OCI runtime binary; by default the one that works on this machine.") var ociRuntime: String?
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {

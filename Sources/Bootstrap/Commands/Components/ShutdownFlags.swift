@@ -2,13 +2,13 @@ internal import ArgumentParser
 internal import Core
 internal import Kubelet
 
-/// How long pods have when the machine shuts down, by the names of the kubelet's configuration.
+/// The flags for graceful node shutdown, named after the KubeletConfiguration fields.
 struct ShutdownFlags: ParsableArguments {
-    @Option(help: "How long the machine's shutdown is held up for pods to end; 0s leaves them to it.")
+    @Option(help: "Time to delay node shutdown for pods to terminate; 0s disables graceful shutdown.")
     var shutdownGracePeriod = "0s"
-    @Option(help: "The part of it that is kept for critical pods, which end last.")
+    @Option(help: "Part of --shutdown-grace-period reserved for critical pods, which terminate last.")
     var shutdownGracePeriodCriticalPods = "0s"
-    @Option(help: "In place of both: how long pods of each priority have, as 100000=10s,0=1m.")
+    @Option(help: "Shutdown grace period per pod priority, as 100000=10s,0=1m; replaces the two flags above.")
     var shutdownGracePeriodByPodPriority = ""
 
     func apply(to configuration: inout Kubelet.Configuration) throws {

@@ -4,9 +4,10 @@ internal import Store
 
 /// etcd's flags for users' passwords and tokens. They matter once authentication is enabled.
 struct StoreAuthFlags: ParsableArguments {
-    @Option(help: "simple, or jwt,sign-method=…,pub-key=FILE,priv-key=FILE,ttl=5m.") var authToken = "simple"
-    @Option(help: "Seconds after its last use for which a simple token is good.") var authTokenTtl = 300
-    @Option(help: "How much work a password's hash is: two to the power of this.") var bcryptCost = 10
+    @Option(help: "Auth token type: simple, or jwt,sign-method=…,pub-key=FILE,priv-key=FILE,ttl=5m.") var authToken =
+        "simple"
+    @Option(help: "TTL of a simple token, in seconds since its last use.") var authTokenTtl = 300
+    @Option(help: "bcrypt cost of password hashes; the work is two to this power.") var bcryptCost = 10
 
     func configuration(trustsCommonNames: Bool) async throws -> StoreAuthConfiguration {
         guard StoreAuthConfiguration.bcryptCosts.contains(self.bcryptCost) else {

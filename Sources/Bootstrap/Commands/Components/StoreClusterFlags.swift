@@ -4,31 +4,31 @@ internal import Transport
 
 /// etcd's flags for members and their peers. Without any of them the store is a sole member that listens to nobody.
 struct StoreClusterFlags: ParsableArguments {
-    @Option(help: "Where to listen to the other members, several separated by commas.")
+    @Option(help: "Listen URLs for peers, separated by commas.")
     var listenPeerUrls: String?
-    @Option(help: "Where the others reach this member; by default where it listens to them.")
+    @Option(help: "Peer URLs advertised to the other members; by default --listen-peer-urls.")
     var initialAdvertisePeerUrls: String?
-    @Option(help: "The members that set up the cluster: name=URL,name=URL.")
+    @Option(help: "Initial cluster members: name=URL,name=URL.")
     var initialCluster: String?
     @Option(help: "new: set the cluster up; existing: join it.")
     var initialClusterState = "new"
-    @Option(help: "Tells clusters apart that have the same addresses.")
+    @Option(help: "Cluster token, which tells apart clusters with the same addresses.")
     var initialClusterToken = "etcd-cluster"
-    @Option(help: "Milliseconds between two signs of life of a leader.")
+    @Option(help: "Raft heartbeat interval in milliseconds.")
     var heartbeatInterval = 100
-    @Option(help: "Milliseconds without a leader after which an election starts.")
+    @Option(help: "Raft election timeout in milliseconds.")
     var electionTimeout = 1000
-    @Option(help: "The certificate that peers see.") var peerCertFile: String?
-    @Option(help: "The key of that certificate.") var peerKeyFile: String?
-    @Option(help: "The authority of peers.") var peerTrustedCaFile: String?
+    @Option(help: "Peer TLS certificate (PEM).") var peerCertFile: String?
+    @Option(help: "Private key for --peer-cert-file.") var peerKeyFile: String?
+    @Option(help: "CA bundle for verifying peers (PEM).") var peerTrustedCaFile: String?
     @Flag(help: "Refuse peers without a certificate.") var peerClientCertAuth = false
 
-    /// Whether there may be other members.
+    /// True if the flags configure clustering, so there may be other members.
     private var isMeant: Bool { self.initialCluster != nil || self.listenPeerUrls != nil }
 
     private static let defaultURL = "http://localhost:2380"
 
-    /// Where to listen to peers.
+    /// The peer listen URLs.
     func listeners() throws -> [ListenURL] {
         guard self.isMeant else { return [] }
         return try Self.list(self.listenPeerUrls ?? Self.defaultURL).map { try ListenURL($0) }

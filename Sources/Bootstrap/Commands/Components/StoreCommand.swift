@@ -10,12 +10,12 @@ struct StoreCommand: AsyncParsableCommand {
         abstract: "Run the store alone: etcd v3 over gRPC."
     )
 
-    @Option(help: "Where log and state are kept.") var dataDir: String
+    @Option(help: "Data directory for the log and state.") var dataDir: String
     @Option(help: "The member's name.") var name = "default"
-    @Option(help: "Where to listen, several separated by commas.") var listenClientUrls = "http://127.0.0.1:2379"
-    @Option(help: "The URLs to tell clients; by default those listened at.") var advertiseClientUrls: String?
-    @Option(help: "How many bytes the state may take before writes are refused.") var quotaBackendBytes: Int?
-    @Flag(help: "Go on as the only member, from what is on this one's disk. For a lost cluster or a damaged log.")
+    @Option(help: "Listen URLs for clients, separated by commas.") var listenClientUrls = "http://127.0.0.1:2379"
+    @Option(help: "URLs advertised to clients; by default --listen-client-urls.") var advertiseClientUrls: String?
+    @Option(help: "Storage quota in bytes, above which writes are refused.") var quotaBackendBytes: Int?
+    @Flag(help: "Restart as a single-member cluster from local data. For a lost cluster or a damaged log.")
     var forceNewCluster = false
     @OptionGroup(title: "Client TLS") var clientTLS: StoreTLSFlags
     @OptionGroup(title: "Cluster") var cluster: StoreClusterFlags

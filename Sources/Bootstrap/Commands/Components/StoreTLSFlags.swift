@@ -3,9 +3,9 @@ internal import Transport
 
 /// etcd's flags for the certificate that clients see.
 struct StoreTLSFlags: ParsableArguments {
-    @Option(help: "The server's certificate.") var certFile: String?
-    @Option(help: "The certificate's key.") var keyFile: String?
-    @Option(help: "The authority of clients.") var trustedCaFile: String?
+    @Option(help: "Serving certificate (PEM).") var certFile: String?
+    @Option(help: "Private key for --cert-file.") var keyFile: String?
+    @Option(help: "CA bundle for verifying client certificates (PEM).") var trustedCaFile: String?
     @Flag(help: "Refuse clients without a certificate.") var clientCertAuth = false
 
     func server(isNeeded: Bool, _ files: CertificateFiles) throws -> TLSServerConfiguration? {

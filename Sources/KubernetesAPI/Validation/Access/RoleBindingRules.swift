@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the bindings of roles to subjects.
+/// Validation of RoleBindings and ClusterRoleBindings.
 enum RoleBindingRules {
     private static let group = "rbac.authorization.k8s.io"
 

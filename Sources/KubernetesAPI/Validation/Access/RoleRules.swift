@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of roles.
+/// Validation of Roles and ClusterRoles.
 enum RoleRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(RBACV1.Role.self) { role in Self.errors(role.rules, isNamespaced: true) }

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of requests for certificates, but for what only a reader of certificates can tell.
+/// Validation of CertificateSigningRequests, except for checks that need an X.509 parser.
 enum SigningRequestRules {
     private static let legacySigner = "kubernetes.io/legacy-unknown"
     private static let expirationSecondsMin: Int32 = 600

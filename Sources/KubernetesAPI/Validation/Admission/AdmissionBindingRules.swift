@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the bindings of policies.
+/// Validation of ValidatingAdmissionPolicyBindings.
 enum AdmissionBindingRules {
     private static let actions = ["Audit", "Deny", "Warn"]
 

@@ -1,7 +1,7 @@
 internal import CEL
 internal import Wire
 
-/// What must hold of policies that validate writes.
+/// Validation of ValidatingAdmissionPolicies.
 enum AdmissionPolicyRules {
     private static let annotationsMax = 20
     private static let annotationExpressionMax = 5 * 1024

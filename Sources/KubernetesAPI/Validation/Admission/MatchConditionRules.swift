@@ -1,7 +1,7 @@
 internal import CEL
 internal import Wire
 
-/// What must hold of the conditions under which a webhook or a policy is asked.
+/// Validation of the `matchConditions` of a webhook or an admission policy.
 enum MatchConditionRules {
     private static let conditionsMax = 64
 

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the rules by which writes are chosen.
+/// Validation of the resource rules that match requests for admission.
 enum MatchResourceRules {
     static let failurePolicies = ["Fail", "Ignore"]
     static let matchPolicies = ["Equivalent", "Exact"]

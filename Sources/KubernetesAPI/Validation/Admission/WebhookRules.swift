@@ -1,8 +1,8 @@
 internal import Wire
 
-/// What must hold of the configurations of webhooks.
+/// Validation of admission webhook configurations.
 enum WebhookRules {
-    /// What the rules look at, of a webhook of either kind.
+    /// The validated fields common to mutating and validating webhooks.
     private struct Hook {
         var name: String
         var rules: [AdmissionRegistrationV1.RuleWithOperations]
@@ -114,7 +114,7 @@ enum WebhookRules {
         return [.invalid(path, name, "should be a domain with at least three segments separated by dots")]
     }
 
-    /// What is wrong with the versions of reviews that a hook knows, also of one that converts.
+    /// Validates the review versions of an admission or conversion webhook.
     static func versionErrors(_ versions: [String], _ path: FieldPath) -> [FieldError] {
         let list = Self.reviewVersions.joined(separator: ", ")
         if versions.isEmpty { return [.required(path, "must specify one of \(list)")] }

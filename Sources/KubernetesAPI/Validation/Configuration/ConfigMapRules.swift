@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of config maps.
+/// Validation of ConfigMaps.
 enum ConfigMapRules {
     /// The most bytes of all values together, of a config map or secret.
     static let bytesMax = 1024 * 1024

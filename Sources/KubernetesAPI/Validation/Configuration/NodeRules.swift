@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of nodes.
+/// Validation of Nodes.
 enum NodeRules {
     private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
 

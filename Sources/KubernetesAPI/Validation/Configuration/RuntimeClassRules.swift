@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the classes of runtimes that pods choose from.
+/// Validation of RuntimeClasses.
 enum RuntimeClassRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(NodeV1.RuntimeClass.self) { runtime in

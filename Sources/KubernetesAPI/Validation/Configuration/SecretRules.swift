@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of secrets. No message ever shows what one holds.
+/// Validation of Secrets. No error message ever shows their data.
 enum SecretRules {
     /// The keys that secrets of a type must have.
     private static let requiredKeys = [

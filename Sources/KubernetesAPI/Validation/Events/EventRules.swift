@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of events.
+/// Validation of Events.
 enum EventRules {
     private static let nameBytesMax = 128
     private static let messageBytesMax = 1024

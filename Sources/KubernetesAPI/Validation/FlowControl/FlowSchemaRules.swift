@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the schemas that sort requests into priority levels.
+/// Validation of FlowSchemas, which assign requests to priority levels.
 enum FlowSchemaRules {
     private static let precedenceMax: Int32 = 10_000
     /// Comes before all others, and is the only one that does.

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of those whose requests a flow schema speaks of: each kind has a field of its own.
+/// Validation of a FlowSchema's subjects: each kind has a field of its own.
 enum FlowSubjectRules {
     static func errors(_ subject: FlowControlV1.Subject, _ path: FieldPath) -> [FieldError] {
         let parts: [(kind: String, field: String, errors: [FieldError]?)] = [

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Wire
 
-/// What must hold of the levels that requests are served by.
+/// Validation of PriorityLevelConfigurations.
 enum PriorityLevelRules {
     private static let queuesMax: Int32 = 10_000_000
     /// The bits of a flow's hash from which its queues are dealt.

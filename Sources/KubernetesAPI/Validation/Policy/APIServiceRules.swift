@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the versions of groups that other servers offer.
+/// Validation of APIServices, the group versions of aggregated API servers.
 enum APIServiceRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(APIRegistrationV1.APIService.self) { service in

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of horizontal pod autoscalers. They are judged as `v2`, in which they are stored.
+/// Validation of HorizontalPodAutoscalers, done in their storage version `v2`.
 enum AutoscalerRules {
     private static let periodSecondsMax: Int32 = 1800
     private static let windowSecondsMax: Int32 = 3600

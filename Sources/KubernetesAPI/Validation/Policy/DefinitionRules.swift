@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the definitions of custom resources.
+/// Validation of CustomResourceDefinitions.
 enum DefinitionRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -149,7 +149,8 @@ enum DefinitionRules {
         return errors
     }
 
-    /// What is told of the parts of versions: of those that are the same in all, once, and of others with each version.
+    /// The errors in the parts of CRD versions: reported once for a part that is identical in all versions, otherwise
+    /// per version.
     private static func parts(
         _ spec: APIExtensionsV1.CustomResourceDefinitionSpec,
         _ parts: [DefinitionVersionRules.Part] = DefinitionVersionRules.parts,

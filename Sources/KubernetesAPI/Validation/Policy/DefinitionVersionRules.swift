@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of one version of a custom resource's definition.
+/// Validation of one version of a CRD.
 enum DefinitionVersionRules {
     private static let columnTypes = ["boolean", "date", "integer", "number", "string"]
     private static let columnFormats: Set<String> = [
@@ -39,7 +39,7 @@ enum DefinitionVersionRules {
         },
     ]
 
-    /// What is wrong with a version besides its parts.
+    /// Validates a version, except for its parts.
     static func errors(_ version: Version, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         let faults = NameRules.dns1035Label(version.name)
@@ -64,7 +64,7 @@ enum DefinitionVersionRules {
         return SchemaDeclarationRules.errors(schema, path) + StructuralRules.errors(schema, path)
     }
 
-    /// What is wrong with what the expressions of a version's schema cost.
+    /// Validates the CEL costs of a version's schema.
     /// - Parameter old: the version as it was.
     static func costs(_ version: Version, _ path: FieldPath, from old: Version?) -> [FieldError] {
         guard let schema = version.schema?.openAPIV3Schema?.underlying.jsonValue else { return [] }

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the metrics by which an autoscaler decides.
+/// Validation of a HorizontalPodAutoscaler's metrics.
 enum MetricRules {
     private static let types = ["ContainerResource", "External", "Object", "Pods", "Resource"]
 

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of disruption budgets, priorities and leases.
+/// Validation of PodDisruptionBudgets, PriorityClasses and Leases.
 enum PolicyRules {
     /// Greater ones are for the system.
     private static let priorityMax: Int32 = 1_000_000_000

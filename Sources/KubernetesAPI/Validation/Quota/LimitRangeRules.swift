@@ -1,4 +1,4 @@
-/// What must hold of the limits of a namespace's objects.
+/// Validation of LimitRanges.
 enum LimitRangeRules {
     private static let types: Set<String> = ["Pod", "Container", "PersistentVolumeClaim"]
 

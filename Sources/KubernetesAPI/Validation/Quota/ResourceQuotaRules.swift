@@ -1,4 +1,4 @@
-/// What must hold of resource quotas.
+/// Validation of ResourceQuotas.
 enum ResourceQuotaRules {
     private static let scopes: Set<String> = [
         "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity",
@@ -78,7 +78,7 @@ enum ResourceQuotaRules {
         return errors
     }
 
-    /// What is counted of other things than the pods that a scope chooses.
+    /// The resource names that a quota scope does not support.
     private static func misfits(_ scope: String, _ names: [String]) -> [String] {
         guard Self.scopes.contains(scope) else { return [] }
         return names.filter { name in

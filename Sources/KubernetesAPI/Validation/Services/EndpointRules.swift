@@ -1,7 +1,7 @@
 internal import Core
 internal import Wire
 
-/// What must hold of the addresses behind services.
+/// Validation of service endpoints.
 enum EndpointRules {
     private static let endpointsMax = 1000
     private static let portsMax = 20_000

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the classes of ingresses.
+/// Validation of IngressClasses.
 enum IngressClassRules {
     private static let controllerBytesMax = 250
 

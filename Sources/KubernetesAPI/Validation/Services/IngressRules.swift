@@ -1,7 +1,7 @@
 internal import Core
 internal import Wire
 
-/// What must hold of ingresses.
+/// Validation of Ingresses.
 enum IngressRules {
     private static let pathTypes = ["Exact", "ImplementationSpecific", "Prefix"]
 

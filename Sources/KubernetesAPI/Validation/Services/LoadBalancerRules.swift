@@ -1,7 +1,7 @@
 internal import Core
 internal import Wire
 
-/// What must hold of what a service says to load balancers outside of the cluster.
+/// Validation of a Service's fields for external load balancers.
 enum LoadBalancerRules {
     /// The annotation from before there was a field for the networks that may call.
     private static let sourceRanges = "service.beta.kubernetes.io/load-balancer-source-ranges"

@@ -1,6 +1,6 @@
 internal import Core
 
-/// What must hold of network policies.
+/// Validation of NetworkPolicies.
 enum NetworkPolicyRules {
     private static let protocols = ["SCTP", "TCP", "UDP"]
     private static let types = ["Egress", "Ingress"]

@@ -1,7 +1,7 @@
 internal import Core
 internal import Wire
 
-/// What must hold of the addresses of a service, of which it may have one of each family.
+/// Validation of a Service's cluster IPs, at most one per IP family.
 enum ServiceAddressRules {
     private static let families = ["IPv4", "IPv6"]
     private static let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"]

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the ports of a service.
+/// Validation of a Service's ports.
 enum ServicePortRules {
     static func errors(_ ports: [CoreV1.ServicePort], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
@@ -25,7 +25,7 @@ enum ServicePortRules {
         return errors
     }
 
-    /// What must hold of all ports together.
+    /// The checks across all ports, such as those of node ports.
     static func nodePortErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         let nodePorts = spec.ports.enumerated().filter { $1.nodePort != 0 }

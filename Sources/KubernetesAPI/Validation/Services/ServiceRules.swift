@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of services. Whether an address or node port is free is the server's to say.
+/// Validation of Services. The server checks whether an IP or node port is free.
 enum ServiceRules {
     private static let types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]
 
@@ -111,6 +111,6 @@ extension CoreV1.ServiceSpec {
         self.clusterIPs.isEmpty && !self.clusterIP.isEmpty ? [self.clusterIP] : self.clusterIPs
     }
 
-    /// Whether the service's name leads to its pods themselves.
+    /// True for a headless Service, whose name resolves directly to its pods.
     var isHeadless: Bool { self.statedClusterIPs == ["None"] }
 }

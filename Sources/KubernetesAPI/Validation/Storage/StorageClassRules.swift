@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of classes of storage.
+/// Validation of StorageClasses.
 enum StorageClassRules {
     private static let parametersMax = 512
     private static let parameterBytesMax = 256 << 10

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of what is known of CSI drivers: how they work, on which nodes they run, and what they have room for.
+/// Validation of CSIDriver, CSINode and CSIStorageCapacity objects.
 enum StorageDriverRules {
     private static let driverNameBytesMax = 63
     private static let nodeIDBytesMax = 256

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of requests to attach a volume to a node.
+/// Validation of VolumeAttachments.
 enum VolumeAttachmentRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(StorageV1.VolumeAttachment.self) { attachment in

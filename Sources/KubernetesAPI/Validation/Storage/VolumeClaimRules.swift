@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of persistent volumes and the claims on them.
+/// Validation of PersistentVolumes and PersistentVolumeClaims.
 enum VolumeClaimRules {
     private static let volumeModes = ["Block", "Filesystem"]
     private static let modes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of cron jobs.
+/// Validation of CronJobs.
 enum CronJobRules {
     /// Jobs get eleven characters more.
     private static let nameMax = 52

@@ -1,7 +1,7 @@
 internal import Core
 
-/// When a cron job runs: five fields (minute, hour, day of month, month, day of week), a short form such as `@hourly`,
-/// or `@every 90m`.
+/// A CronJob schedule: five fields (minute, hour, day of month, month, day of week), a macro such as `@hourly`, or
+/// `@every 90m`.
 package struct CronSchedule: Hashable, Sendable {
     /// The values of a field.
     package struct Field: Hashable, Sendable {
@@ -11,7 +11,7 @@ package struct CronSchedule: Hashable, Sendable {
         package fileprivate(set) var isAny = false
     }
 
-    /// What decides the moments.
+    /// The parsed form of a schedule.
     package enum Rule: Hashable, Sendable {
         /// So long after the run before.
         case every(seconds: Int64)
@@ -19,7 +19,7 @@ package struct CronSchedule: Hashable, Sendable {
         case at(minutes: Field, hours: Field, days: Field, months: Field, weekdays: Field)
     }
 
-    /// When the schedule runs.
+    /// The rule that gives the run times.
     package let rule: Rule
     /// The time zone in the schedule itself, where it stood before cron jobs had a field for it.
     package let timeZone: String?
@@ -30,7 +30,7 @@ package struct CronSchedule: Hashable, Sendable {
         self = schedule
     }
 
-    /// Why the text is no schedule; nil when it is one.
+    /// The parse error of a schedule; nil if it is valid.
     package static func problem(in text: String) -> String? {
         do throws(TextProblem) {
             _ = try Self(parsing: text)

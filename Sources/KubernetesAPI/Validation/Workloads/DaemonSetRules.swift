@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of daemon sets.
+/// Validation of DaemonSets.
 enum DaemonSetRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AppsV1.DaemonSet.self) { set in

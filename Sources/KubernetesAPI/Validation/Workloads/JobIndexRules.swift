@@ -1,9 +1,9 @@
 internal import Wire
 
-/// What must hold of jobs that count their pods, and of those that do not.
+/// Validation of a Job's completion mode, `Indexed` or `NonIndexed`.
 enum JobIndexRules {
     private static let modes = ["NonIndexed", "Indexed"]
-    /// What a status can list: pods at once, and indexes that failed.
+    /// The limit on parallelism and failed indexes, so that the status can list them.
     private static let listedMax: Int32 = 100_000
     /// The same for jobs with more completions than that.
     private static let listedMaxOfLarge: Int32 = 10_000

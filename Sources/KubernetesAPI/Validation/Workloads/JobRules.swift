@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of jobs, and of the template that cron jobs make jobs from.
+/// Validation of Jobs and of a CronJob's job template.
 enum JobRules {
     private static let managerBytesMax = 63
 
@@ -20,7 +20,7 @@ enum JobRules {
         table.onUpdate(BatchV1.Job.self) { job, old in Self.updateErrors(job.spec, from: old) }
     }
 
-    /// What does not look at the selector, which the server makes up for jobs.
+    /// Validates a Job spec except for the selector, which the server generates.
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
         var errors = Check.nonNegative(spec.parallelism, path.child("parallelism"))
         errors += Check.nonNegative(spec.completions, path.child("completions"))

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the rules by which a job judges pods that failed.
+/// Validation of a Job's `podFailurePolicy`.
 enum PodFailurePolicyRules {
     private static let rulesMax = 20
     private static let exitCodesMax = 255

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of stateful sets.
+/// Validation of StatefulSets.
 enum StatefulSetRules {
     private static let changeable: Set<String> = [
         "replicas", "ordinals", "template", "updateStrategy", "persistentVolumeClaimRetentionPolicy", "minReadySeconds",

@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of the rules by which an indexed job is done before all of its pods are.
+/// Validation of `successPolicy`, by which an Indexed Job succeeds before all of its pods do.
 enum SuccessPolicyRules {
     private static let rulesMax = 20
     private static let indexBytesMax = 64 * 1024

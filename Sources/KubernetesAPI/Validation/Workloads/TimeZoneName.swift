@@ -1,6 +1,6 @@
 /// The name of a time zone in the database that all systems share: `Europe/Berlin`.
 enum TimeZoneName {
-    /// Why the text names no zone; nil when it does.
+    /// The error for an invalid time zone name; nil if it is valid.
     static func problem(with name: String) -> String? {
         if name.isEmpty { return "timeZone must be nil or non-empty string" }
         if name.lowercased() == "local" {

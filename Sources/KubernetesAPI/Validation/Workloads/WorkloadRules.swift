@@ -1,6 +1,6 @@
 internal import Wire
 
-/// What must hold of deployments, replica sets and replication controllers, and of what they share with others.
+/// Validation of Deployments, ReplicaSets and ReplicationControllers, and the checks shared with other workloads.
 enum WorkloadRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AppsV1.Deployment.self) { deployment in Self.errors(deployment.spec, "spec") }

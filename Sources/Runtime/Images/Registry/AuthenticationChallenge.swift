@@ -1,4 +1,4 @@
-/// What a registry wants to see: the `www-authenticate` header of its 401 (RFC 9110, section 11.6.1).
+/// A registry's authentication challenge: the `www-authenticate` header of its 401 (RFC 9110, section 11.6.1).
 enum AuthenticationChallenge: Hashable {
     case basic
     /// A token from the realm, for a service and a scope.

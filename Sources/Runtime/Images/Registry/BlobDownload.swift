@@ -6,10 +6,10 @@ internal import Transport
 
 /// One blob on its way into a file. What breaks off goes on from where it was.
 final class BlobDownload: Sendable {
-    /// How often in a row it may break off without having sent anything.
+    /// The maximum number of consecutive attempts that break off without any data.
     private static let fruitlessMax = 3
     private static let pause = Duration.milliseconds(200)
-    /// What is written at once. The network hands out less.
+    /// The write batch size. The network delivers smaller chunks.
     private static let batchBytes = 256 << 10
 
     private let connection: RegistryConnection
@@ -20,7 +20,7 @@ final class BlobDownload: Sendable {
     private let onWrite: @Sendable () -> Void
     /// Whatever has come, in all attempts.
     private let arrived = Atomic<Int64>(0)
-    /// How much of it is in the file.
+    /// The number of bytes written to the file.
     private let received = Atomic<Int64>(0)
     /// Of what is in the file, which so need not be read again to check it.
     private let hash = Mutex(SHA256())
@@ -68,7 +68,7 @@ final class BlobDownload: Sendable {
         }
     }
 
-    /// Whether all of it is there.
+    /// Makes one download attempt; returns true if the blob is complete.
     private func attempt() async throws -> Bool {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.receive() }

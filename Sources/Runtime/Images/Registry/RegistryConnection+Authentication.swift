@@ -4,7 +4,7 @@ internal import Synchronization
 internal import Transport
 
 extension RegistryConnection {
-    /// What scopes hold and queries need not escape.
+    /// The characters in scopes that need no percent-encoding in a query.
     private static let kept = ":/,"
 
     private struct TokenAnswer: Codable {

@@ -1,8 +1,7 @@
 internal import NIOCore
 internal import Transport
 
-/// What is wrong with a registry, in the words of those who wrote the image's name, gave the credentials or run the
-/// node.
+/// Registry errors, worded for the people who named the image, supplied the credentials or run the node.
 extension RegistryConnection {
     private struct Refusal: Codable {
         struct Entry: Codable { var code: String? }

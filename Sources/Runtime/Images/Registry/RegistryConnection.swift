@@ -11,7 +11,7 @@ final class RegistryConnection: Sendable {
         "application/vnd.oci.image.manifest.v1+json", "application/vnd.docker.distribution.manifest.v2+json",
     ]
     private static let redirectsMax = 5
-    /// How long a small answer may take, from the request to its end.
+    /// The timeout for a small response, from the request to its last byte.
     private static let patience = Duration.seconds(60)
 
     struct State {

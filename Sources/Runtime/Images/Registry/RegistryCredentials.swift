@@ -4,12 +4,12 @@
     internal import Foundation
 #endif
 
-/// How a client shows a registry who it is.
+/// The credentials with which a client authenticates to a registry.
 package enum RegistryCredentials: Sendable {
     case basic(user: String, password: String)
     /// A bearer token made elsewhere.
     case token(String)
-    /// What a registry's token service exchanges for tokens (OAuth 2's refresh token).
+    /// An identity token (OAuth 2 refresh token), which the registry's token service exchanges for access tokens.
     case identity(String)
 
     /// From `user:password` in base 64, as Docker's configuration files keep it.

@@ -2,22 +2,22 @@ internal import Transport
 
 /// A machine that serves images: a registry, or one that stands in for it.
 struct RegistryHost: Sendable {
-    /// What it may be asked for.
+    /// An operation that a registry host may be used for.
     enum Capability: String, CaseIterable, Sendable {
-        /// What is known by its digest.
+        /// Fetching content by digest.
         case pull
-        /// What a tag stands for.
+        /// Resolving a tag to a digest.
         case resolve
         /// It may be given images; nobody here does.
         case push
     }
 
-    /// Where its API begins: `https://mirror.example/v2`.
+    /// The base URL of its API: `https://mirror.example/v2`.
     var root: RegistryURL
     var capabilities = Set(Capability.allCases)
-    /// How it is called with TLS.
+    /// The TLS configuration for this host.
     var tls = TLSClientConfiguration()
-    /// What every request to it carries besides.
+    /// Extra headers for every request to this host.
     var headers: [(name: String, value: String)] = []
     /// The `hosts.toml` that says how it is called, or would say so; nil: no directory for them is known.
     var settings: String?

@@ -1,6 +1,6 @@
 internal import Linux
 
-/// Where the images of each registry are: at the registry itself, unless a directory says more.
+/// The hosts that serve each registry's images: the registry itself, unless a configuration directory names mirrors.
 ///
 /// The directory is laid out as containerd's `certs.d`: in `<host>`, `<host>_<port>_`, or `_default` for all others,
 /// `hosts.toml` names who stands in for a registry; without that file, certificates there (`*.crt`, `*.cert` with
@@ -13,7 +13,7 @@ package struct RegistryHosts: Sendable {
         self.directory = directory
     }
 
-    /// Whom to ask for images of a registry, in this order.
+    /// The hosts to try for a registry's images, in order.
     func find(for registry: String) throws -> [RegistryHost] {
         guard var own = RegistryHost(registry: registry) else {
             throw RuntimeError(.invalidArgument, "\(registry) is no registry")

@@ -49,7 +49,7 @@ struct RegistryURL: Hashable, Sendable {
         self.path = path
     }
 
-    /// Where a reference in a response leads: absolute, or a path on the same host.
+    /// Resolves a location from a response: an absolute URL, or a path on the same host.
     func resolve(_ location: String) -> RegistryURL? {
         if let absolute = RegistryURL(location) { return absolute }
         guard location.hasPrefix("/") else { return nil }
