@@ -54,9 +54,9 @@ package enum EncryptionFile {
     /// `aesgcm:v1:key-1f2e3d4c`. Nil where all is plain.
     package static func firstSealed(in store: any KeyValueStore) async throws -> (key: String, by: String)? {
         let mark = Array(ValueCipher.mark.utf8)
-        var start = APIServer.keys.start
+        var start = ResourceKeys.all.start
         while true {
-            let page = try await store.list(start: start, end: APIServer.keys.end, limit: 500, revision: 0)
+            let page = try await store.list(start: start, end: ResourceKeys.all.end, limit: 500, revision: 0)
             if let found = page.values.first(where: { $0.value.starts(with: mark) }) {
                 let parts = found.value.dropFirst(mark.count).prefix(200).split(separator: UInt8(ascii: ":")).prefix(3)
                 let words = parts.map { String(decoding: $0, as: UTF8.self) }

@@ -28,4 +28,7 @@ struct ResourceKeys: Hashable, Sendable {
         end[end.count - 1] += 1
         return end
     }
+
+    /// The key range of all resources.
+    static let all = ResourceKeys(prefix: "/registry", isNamespaced: false).range(namespace: nil)
 }

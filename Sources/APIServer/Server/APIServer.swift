@@ -9,7 +9,7 @@ package import Transport
 /// The Kubernetes API over a store.
 package final class APIServer: Sendable {
     /// The server's key range in the store: the first key and the exclusive end.
-    package static let keys = ResourceKeys(prefix: "/registry", isNamespaced: false).range(namespace: nil)
+    package static let keys = ResourceKeys.all
 
     let configuration: Configuration
     /// The configuration as its files say it by now.

@@ -1,0 +1,11 @@
+/// The filter that a change must match to wake a watcher. Thousands of watchers of a few objects each thus cost nothing
+/// while other objects change.
+enum WatchInterest: Hashable, Sendable {
+    case everything
+    /// Objects whose keys begin so: those of a namespace.
+    case keys(prefix: [UInt8])
+    /// One object.
+    case key([UInt8])
+    /// Objects that have, or had, this value in a field.
+    case field(String, value: String)
+}
