@@ -31,6 +31,7 @@ let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let deque = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
+let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 
 func library(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
@@ -134,7 +135,7 @@ let package = Package(
         ),
         library(
             "KubernetesClient",
-            ["Core", "Wire", "KubernetesAPI", "Streams", "Transport", "Identity", nio, logging, metrics]
+            ["Core", "Wire", "KubernetesAPI", "Streams", "Transport", "Identity", nio, logging, hashTrees]
         ),
         // Layer 5: components
         library(

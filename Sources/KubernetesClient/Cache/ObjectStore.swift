@@ -1,14 +1,14 @@
+internal import HashTreeCollections
 internal import KubernetesAPI
 package import Wire
 
 /// The objects of one resource as last seen, with indexes. A value: who holds a copy sees no change.
 package struct ObjectStore: Sendable {
-    private typealias KeySet = HashTrie<ObjectKey, Void>
-
-    private var objects = HashTrie<ObjectKey, Message>()
+    // Trees, so that a write beside a snapshot copies one path and not every entry.
+    private var objects = TreeDictionary<ObjectKey, Message>()
     private var indexes: [ObjectIndex]
     private var tombstones = Tombstones()
-    private var places: [String: HashTrie<String, KeySet>] = [:]
+    private var places: [String: TreeDictionary<String, TreeSet<ObjectKey>>] = [:]
 
     /// An empty store. Every store is indexed by namespace.
     package init(indexes: [ObjectIndex] = []) {
@@ -30,7 +30,7 @@ package struct ObjectStore: Sendable {
 
     /// The names of the objects that an index finds, in order.
     package func keys(by index: String, _ value: String) -> [ObjectKey] {
-        (self.places[index]?[value]?.keys ?? []).sorted()
+        self.places[index]?[value]?.sorted() ?? []
     }
 
     /// The number of objects with this index value.
@@ -45,8 +45,7 @@ package struct ObjectStore: Sendable {
     package mutating func add(_ index: ObjectIndex) {
         guard !self.indexes.contains(where: { $0.name == index.name }) else { return }
         self.indexes.append(index)
-        let objects = self.objects
-        objects.visit { key, object in self.move(key, in: index.name, from: [], to: index.values(object)) }
+        for (key, object) in self.objects { self.move(key, in: index.name, from: [], to: index.values(object)) }
     }
 
     /// Takes an object over as it is now; nil when nothing is new about it.
@@ -128,17 +127,12 @@ package struct ObjectStore: Sendable {
     private mutating func move(_ key: ObjectKey, in index: String, from old: [String], to new: [String]) {
         guard old != new else { return }
         for value in old {
-            self.places[index]?.update(value) { keys in
-                keys?[key] = nil
-                if keys?.count == 0 { keys = nil }
+            self.places[index]?.updateValue(forKey: value) { keys in
+                keys?.remove(key)
+                if keys?.isEmpty == true { keys = nil }
             }
         }
-        for value in new {
-            self.places[index, default: HashTrie()].update(value) { keys in
-                if keys == nil { keys = KeySet() }
-                keys?[key] = ()
-            }
-        }
+        for value in new { self.places[index, default: [:]][value, default: []].insert(key) }
     }
 }
 
@@ -149,15 +143,15 @@ extension ObjectStore {
         /// Deletions that are remembered at least; no answer to a write is so late that more came in between.
         private static let generationMax = 4096
 
-        private var recent = HashTrie<ObjectKey, ResourceVersion>()
+        private var recent = TreeDictionary<ObjectKey, ResourceVersion>()
         /// The generation before, forgotten as a whole when `recent` is full.
-        private var older = HashTrie<ObjectKey, ResourceVersion>()
+        private var older = TreeDictionary<ObjectKey, ResourceVersion>()
 
         subscript(key: ObjectKey) -> ResourceVersion? { self.recent[key] ?? self.older[key] }
 
         mutating func insert(_ key: ObjectKey, at version: ResourceVersion) {
             if let known = self[key], version <= known { return }
-            if self.recent.count == Self.generationMax { (self.older, self.recent) = (self.recent, HashTrie()) }
+            if self.recent.count == Self.generationMax { (self.older, self.recent) = (self.recent, [:]) }
             self.recent[key] = version
         }
 
@@ -172,7 +166,7 @@ extension ObjectStore {
             self = Tombstones()
             guard let listed else { return }
             for generation in [before.older, before.recent] {
-                generation.visit { key, version in if version > listed { self.insert(key, at: version) } }
+                for (key, version) in generation where version > listed { self.insert(key, at: version) }
             }
         }
     }

@@ -1,9 +1,10 @@
+internal import HashTreeCollections
 package import KubernetesAPI
 package import Wire
 
 /// All that a process's informers have seen: what a controller decides from. A value: a copy of it does not change.
 package struct World: Sendable {
-    private var stores = HashTrie<InformerScope, ObjectStore>()
+    private var stores = TreeDictionary<InformerScope, ObjectStore>()
     /// The kinds that definitions add, in the order of the definitions' names.
     package private(set) var customResources: [CustomResource] = []
     /// Custom resources whose objects are not in sight yet, though they soon may be.
@@ -17,7 +18,7 @@ package struct World: Sendable {
         get { self.stores[scope] ?? ObjectStore() }
         _modify {
             // Taken out meanwhile, so that it is changed in place.
-            var store = self.stores.update(scope) { $0.take() } ?? ObjectStore()
+            var store = self.stores.removeValue(forKey: scope) ?? ObjectStore()
             defer { self.stores[scope] = store }
             yield &store
         }
