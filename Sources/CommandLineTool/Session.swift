@@ -25,12 +25,12 @@ struct Session: Sendable {
     /// The client configuration: the server's address and the user's credentials.
     var configuration: ClientConfiguration
     var namespace: String
-    var terminal: any Terminal
+    var terminal: any OutputStreams
 }
 
 extension Session {
     /// Connects as the kubeconfig says: `--kubeconfig`, then KUBECONFIG, then ~/.kube/config, then Martlet's own.
-    init(_ options: GlobalOptions, terminal: any Terminal = StandardTerminal()) throws {
+    init(_ options: GlobalOptions, terminal: any OutputStreams = StandardTerminal()) throws {
         let paths = try Self.kubeconfigPaths(options)
         let absolute = paths.map { URL(filePath: $0).path }
         let kubeconfig = try paths.count == 1 ? Kubeconfig(path: paths[0]) : Kubeconfig(paths: absolute)

@@ -7,7 +7,7 @@ import Wire
 @testable import APIServer
 
 @Suite struct EventWindowTests {
-    private static func event(_ revision: Int64, bytes: Int = 10) throws -> HubEvent {
+    private static func event(_ revision: Int64, bytes: Int = 10) throws -> WatchCacheEvent {
         let resource = GroupVersionResource(group: "", version: "v1", resource: "configmaps")
         let definition = try #require(ResourceRegistry.builtIn.resource(resource))
         let codec = try #require(StorageCodec(definition))
@@ -18,7 +18,7 @@ import Wire
             modRevision: revision,
             version: 1
         )
-        return HubEvent(StoreEvent(kind: .put, value: value, previous: nil), codec: codec)
+        return WatchCacheEvent(StoreEvent(kind: .put, value: value, previous: nil), codec: codec)
     }
 
     private func revisions(_ read: EventWindow.Read) -> [Int64]? {
@@ -54,13 +54,13 @@ import Wire
             limits: EventWindow.Limits(eventsMax: 100, bytesMax: 1_000, readyMax: 2)
         )
         let events = try (2...5).map { try Self.event($0) }
-        let key = HubEvent.EncodingKey(
+        let key = WatchCacheEvent.EncodingKey(
             type: .added,
             representation: .json,
             apiVersion: "v1",
             custom: nil
         )
-        func makes(_ event: HubEvent) -> Bool {
+        func makes(_ event: WatchCacheEvent) -> Bool {
             var isMade = false
             _ = event.encoding(key) {
                 isMade = true

@@ -44,7 +44,7 @@ struct WatchTests {
         try await TestServer.run { server in
             let version = try await self.put(server, "a")
             _ = try await self.put(server, "b")
-            // The hub starts with the first watch, so this one reads what it missed from the store itself.
+            // The cache starts with the first watch, so this one reads what it missed from the store itself.
             var events = try await WatchedEvents(server, self.configMaps + "?watch=1&resourceVersion=" + version)
             #expect(try await events.next()["object"]?["metadata"]?["name"] == "b")
             _ = try await self.put(server, "c")
@@ -63,7 +63,7 @@ struct WatchTests {
             _ = try await other.next()
             let key = Array("/registry/configmaps/default/other".utf8)
             let value = try #require(try await server.store.get(key, revision: 0).value)
-            // More changes than a hub keeps, which are told before more are made.
+            // More changes than a cache keeps, which are told before more are made.
             for _ in 0..<9 {
                 for _ in 0..<1000 {
                     _ = try await server.store.put(key, value.value, expectedModRevision: nil, lease: 0)

@@ -9,7 +9,7 @@ import Wire
 @testable import CommandLineTool
 
 /// An API server that keeps objects as they come, and a terminal that keeps what is written.
-final class FakeServer: APITransport, Terminal {
+final class FakeServer: APITransport, OutputStreams {
     private struct State {
         /// By path.
         var objects: [String: JSONValue] = [:]

@@ -438,7 +438,7 @@ struct KindDescriptionTests {
         )
         let node: CoreV1.Node = try self.read("{status: {allocatable: {cpu: 1n}}}")
         var out = Description()
-        NodeUsage(pods: [pod], allocatable: node.status.allocatable).write(&out, now: Self.now)
+        AllocatedResources(pods: [pod], allocatable: node.status.allocatable).write(&out, now: Self.now)
         #expect(out.text.contains("(\(Int64.max)%)"))
     }
 

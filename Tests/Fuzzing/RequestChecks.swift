@@ -28,8 +28,8 @@ enum RequestChecks {
         let read = [info.group, info.version, info.namespace, info.resource, info.name, info.subresource]
         if let odd = (read + info.remainder).first(where: { $0.contains("/") }) { return "\(odd) is a part of a path" }
         guard info.isResourceRequest || read.allSatisfy(\.isEmpty) else { return "\(info) is of no resource" }
-        _ = try? ListOptions.checkWatch(query)
-        _ = query["resourceVersion"].map { try? ListOptions.revision($0) }
+        _ = try? ListQuery.checkWatch(query)
+        _ = query["resourceVersion"].map { try? ListQuery.revision($0) }
         return nil
     }
 

@@ -250,9 +250,9 @@ struct ContainerConfigTests {
         let json =
             #"{"auths":{"https://index.docker.io/v1/":{"auth":"YTpi"},"r.io:5000":{"username":"u","password":"p"}}}"#
         let data = [".dockerconfigjson": Array(json.utf8)]
-        #expect(RegistryCredentials.find(in: data, for: "nginx").map(\.auth) == ["YTpi"])
-        #expect(RegistryCredentials.find(in: data, for: "r.io:5000/x:1").map(\.username) == ["u"])
-        #expect(RegistryCredentials.find(in: data, for: "quay.io/x").isEmpty)
-        #expect(RegistryCredentials.find(in: [".dockerconfigjson": [1, 2]], for: "nginx").isEmpty)
+        #expect(PullSecret.find(in: data, for: "nginx").map(\.auth) == ["YTpi"])
+        #expect(PullSecret.find(in: data, for: "r.io:5000/x:1").map(\.username) == ["u"])
+        #expect(PullSecret.find(in: data, for: "quay.io/x").isEmpty)
+        #expect(PullSecret.find(in: [".dockerconfigjson": [1, 2]], for: "nginx").isEmpty)
     }
 }

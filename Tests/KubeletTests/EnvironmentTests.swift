@@ -24,7 +24,7 @@ struct EnvironmentTests {
         #expect(VariableExpansion.expand(example.text) { values[$0] } == example.expected)
     }
 
-    private static func builder(_ pod: CoreV1.Pod, _ references: PodReferences) -> EnvironmentBuilder {
+    private static func builder(_ pod: CoreV1.Pod, _ references: ReferencedObjects) -> EnvironmentBuilder {
         let fields = PodFields(pod: pod, node: SimulatedPod.node, podIPs: ["10.244.0.5", "fd00::5"])
         return EnvironmentBuilder(fields: fields, references: references)
     }
@@ -44,7 +44,7 @@ struct EnvironmentTests {
         }
     }
 
-    private static let references = PodReferences(
+    private static let references = ReferencedObjects(
         configMaps: [
             "cm": CoreV1.ConfigMap { $0.data = ["a": "1", "b": "2"] }
         ],

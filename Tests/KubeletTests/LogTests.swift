@@ -69,7 +69,7 @@ struct LogTests {
     func tailBeginsAtALine(lines: Int) throws {
         try Scratch.with { root in
             try Files.write(Array("a\nb\nc\nd\ne\n".utf8), to: root + "/log")
-            let file = try LogFile(path: root + "/log")
+            let file = try ContainerLogFile(path: root + "/log")
             file.seekToTail(lines: lines)
             let expected = ["a", "b", "c", "d", "e"].suffix(lines).map { $0 + "\n" }.joined()
             #expect(String(decoding: try file.read(), as: UTF8.self) == expected)
@@ -82,9 +82,9 @@ struct LogTests {
             var now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
             for number in 0..<7 {
                 try Files.write([UInt8(number)], to: log)
-                let file = try LogFile(path: log)
+                let file = try ContainerLogFile(path: log)
                 #expect(!file.isReplaced)
-                _ = try LogRotation.setAside(log, filesMax: 3, now: now)
+                _ = try ContainerLogRotation.setAside(log, filesMax: 3, now: now)
                 try Files.write([], to: log)
                 #expect(file.isReplaced)
                 now = now + .seconds(1)

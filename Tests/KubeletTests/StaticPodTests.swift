@@ -16,7 +16,7 @@ struct StaticPodTests {
         """
 
     private static func pod(_ text: String) throws -> CoreV1.Pod {
-        try Manifest.pod(Array(text.utf8), path: "/m/x.yaml", nodeName: "Node-1", now: Self.now)
+        try StaticPodManifest.pod(Array(text.utf8), path: "/m/x.yaml", nodeName: "Node-1", now: Self.now)
     }
 
     @Test func manifestBecomesAPodOfTheNode() throws {
@@ -38,7 +38,7 @@ struct StaticPodTests {
             $0.metadata.name = "node-1"
             $0.metadata.uid = "n"
         }
-        let mirror = Manifest.mirror(of: pod, node: node)
+        let mirror = StaticPodManifest.mirror(of: pod, node: node)
         #expect(mirror.isMirror)
         #expect(!StaticPod.isStatic(mirror))
         #expect(mirror.metadata.ownerReferences.map(\.uid) == ["n"])

@@ -11,7 +11,7 @@ import Wire
 struct VolumeTests {
     private static func builder(_ configMaps: [String: CoreV1.ConfigMap]) -> PayloadBuilder {
         let fields = PodFields(pod: makePod("c"), node: SimulatedPod.node, podIPs: [])
-        return PayloadBuilder(fields: fields, references: PodReferences(configMaps: configMaps))
+        return PayloadBuilder(fields: fields, references: ReferencedObjects(configMaps: configMaps))
     }
 
     private static func source(_ change: (inout CoreV1.ConfigMapVolumeSource) -> Void) -> CoreV1.VolumeSource {

@@ -7,7 +7,7 @@ struct ResourceCall: Sendable {
     var definition: ResourceDefinition
     /// The storage codec: the resource's encoding and location in the store.
     var codec: StorageCodec
-    var request: APIRequest
+    var request: ServerRequest
     /// "" for cluster-scoped resources, and for collections over all namespaces.
     var namespace: String
     /// "" for collections.
@@ -24,7 +24,7 @@ struct ResourceCall: Sendable {
 
     /// Nothing is to be written.
     func isDryRun() -> Bool {
-        WriteOptions.isDryRun(self.query.dryRun)
+        WriteQuery.isDryRun(self.query.dryRun)
     }
 
     /// The object as the client asked to see it.

@@ -54,7 +54,7 @@ struct RoleEscalation: AdmissionStep {
                 $0.nonResourceURLs = ["*"]
             }
             let held = self.roles.policyRules(of: attributes.user, namespace: "")
-            guard RoleRules.uncovered([all, paths], by: held).isEmpty else {
+            guard PolicyRules.uncovered([all, paths], by: held).isEmpty else {
                 throw attributes.forbidden("must have cluster-admin privileges to use an aggregationRule")
             }
         }
@@ -89,12 +89,12 @@ struct RoleEscalation: AdmissionStep {
     private func check(_ rules: [RBACV1.PolicyRule], _ attributes: AdmissionAttributes) throws {
         let user = attributes.user
         let held = self.roles.policyRules(of: user, namespace: attributes.object.objectMeta.namespace)
-        let missing = RoleRules.uncovered(rules, by: held)
+        let missing = PolicyRules.uncovered(rules, by: held)
         guard !missing.isEmpty else { return }
         let groups = user.groups.map(GoSyntax.quoted).joined(separator: " ")
         throw attributes.forbidden(
             "user \(GoQuote.quote(user.name)) (groups=[\(groups)]) is attempting to grant RBAC permissions not "
-                + "currently held:\n\(RoleRules.describe(missing).joined(separator: "\n"))"
+                + "currently held:\n\(PolicyRules.describe(missing).joined(separator: "\n"))"
         )
     }
 }

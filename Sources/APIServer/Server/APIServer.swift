@@ -58,29 +58,29 @@ package final class APIServer: Sendable {
             servers: servers,
             routesToEndpoints: configuration.routesToEndpoints
         )
-        let hubs = WatchHubs(store: store, logger: logger)
+        let watchCaches = WatchCaches(store: store, logger: logger)
         let allocation = try Self.allocation(configuration, store)
-        let access = try Access(configuration, stored, hubs, servers: servers)
+        let access = try Access(configuration, stored, watchCaches, servers: servers)
         self.access = access
         let files = try ReloadedFiles(configuration, encryption: encryption?.file)
         self.files = files
         let authorizer = access.authorizer
         let webhooks = AdmissionWebhooks(
             stored,
-            hubs,
+            watchCaches,
             access.servers,
             authorizer: authorizer,
             makeUID: makeUID
         )
         self.webhooks = webhooks
-        let policies = ValidatingPolicies(stored, hubs, authorizer: authorizer)
+        let policies = ValidatingPolicies(stored, watchCaches, authorizer: authorizer)
         self.policies = policies
         let admission = try Self.admission(configuration, stored, access, allocation, webhooks, policies) {
             names.withLock { GeneratedName.suffix(using: &$0) }
         }
         let service = ResourceService(
             stored: stored,
-            hubs: hubs,
+            watchCaches: watchCaches,
             admission: admission,
             features: configuration.features,
             clock: clock,
@@ -122,7 +122,7 @@ package final class APIServer: Sendable {
         self.audit = audit
         let flow = FlowController(
             stored,
-            hubs,
+            watchCaches,
             totalSeats: configuration.requestsInflightMax + configuration.mutatingRequestsInflightMax,
             waitMax: configuration.requestTimeout / 4
         )
@@ -205,9 +205,9 @@ package final class APIServer: Sendable {
     private func serve() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             await self.encryption?.prepare()
-            group.addPart("watch hubs") { await self.service.hubs.run() }
+            group.addPart("watch hubs") { await self.service.watchCaches.run() }
             group.addPart("compaction") {
-                await Compaction(store: self.service.store, logger: self.logger).run()
+                await Compactor(store: self.service.store, logger: self.logger).run()
             }
             if let definitions = self.definitions { group.addPart("custom resources") { await definitions.run() } }
             if let index = self.service.stored.podsByNode { group.addPart("index of pods") { await index.run() } }
@@ -261,7 +261,7 @@ package final class APIServer: Sendable {
                 try await ContinuousClock().sleep(for: self.configuration.shutdownDelay)
             }
             try await group.next()
-            self.service.hubs.endClients()
+            self.service.watchCaches.endClients()
             group.cancelAll()
             try await group.waitForAll()
         }

@@ -20,14 +20,14 @@ struct Access: Sendable {
     init(
         _ configuration: APIServer.Configuration,
         _ stored: StoredObjects,
-        _ hubs: WatchHubs,
+        _ watchCaches: WatchCaches,
         servers: RemoteServers
     ) throws {
         self.servers = servers
         self.stored = stored
         self.modes = configuration.authorizationModes
-        self.roles = RoleAuthorizer(stored, hubs)
-        self.nodes = configuration.authorizationModes.contains("Node") ? NodePods(stored, hubs) : nil
+        self.roles = RoleAuthorizer(stored, watchCaches)
+        self.nodes = configuration.authorizationModes.contains("Node") ? NodePods(stored, watchCaches) : nil
         self.usesRoles = configuration.authorizationModes.contains("RBAC")
         let webhooks = configuration.authorizationWebhooks
         self.authorizer = ReplaceableAuthorizer(

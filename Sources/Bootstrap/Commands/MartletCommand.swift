@@ -9,7 +9,7 @@ package struct MartletCommand: AsyncParsableCommand {
         subcommands: [
             UpCommand.self, StopCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self,
             StoreCommand.self,
-            SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ProxyCommand.self,
+            SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ServiceProxyCommand.self,
             DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
             VersionCommand.self,
         ]

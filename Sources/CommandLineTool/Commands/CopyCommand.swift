@@ -52,7 +52,7 @@ struct CopyCommand: SessionCommand {
         guard let source = reading.take() else { return }
         let sender = TreeSender(SlashPath.clean(path), as: SlashPath.base(target))
         let terminal = session.terminal
-        var remote = RemoteCommand { terminal.write(Array($0.readableBytesView)) }
+        var remote = RemoteCommandClient { terminal.write(Array($0.readableBytesView)) }
         remote.error = { terminal.writeError(Array($0.readableBytesView)) }
         remote.input = try InputReader(source)
         async let sent: Void = BlockingThread.run { try writing.spend(sender.send) }
@@ -77,7 +77,7 @@ struct CopyCommand: SessionCommand {
     private func isDirectory(_ spec: FileSpec, _ session: Session) async -> Bool {
         var quiet = session
         quiet.terminal = SilentTerminal()
-        var remote = RemoteCommand { _ in }
+        var remote = RemoteCommandClient { _ in }
         remote.error = { _ in }
         do {
             try await self.execute(["test", "-d", spec.path], in: spec, remote, hasInput: false, quiet)
@@ -125,7 +125,7 @@ struct CopyCommand: SessionCommand {
             if self.retries != 0 {
                 command = ["sh", "-c", "tar cf - \(source.path) | tail -c+\(progress.next)"]
             }
-            var remote = RemoteCommand { bytes in
+            var remote = RemoteCommandClient { bytes in
                 try sink.write(bytes)
                 progress.add(bytes.readableBytes)
             }
@@ -146,7 +146,7 @@ struct CopyCommand: SessionCommand {
     private func execute(
         _ command: [String],
         in spec: FileSpec,
-        _ remote: RemoteCommand,
+        _ remote: RemoteCommandClient,
         hasInput: Bool,
         _ session: Session
     ) async throws {

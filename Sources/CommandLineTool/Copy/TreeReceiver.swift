@@ -10,7 +10,7 @@ struct TreeReceiver: Sendable {
     var destination: String
     /// The copy's source, used to name the pod in a hint.
     var source: FileSpec
-    var terminal: any Terminal
+    var terminal: any OutputStreams
 
     func receive(from pipe: Descriptor) throws {
         let reader = try TarReader(pipe)

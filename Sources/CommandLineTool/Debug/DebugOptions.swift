@@ -36,7 +36,7 @@ struct DebugOptions: ParsableArguments {
     var attaches: Bool { self.attach ?? self.stdin }
 
     /// - Throws: `CommandError` in kubectl's words for flags that do not go together.
-    func check(command: [String], hasTargets: Bool, _ terminal: any Terminal) throws {
+    func check(command: [String], hasTargets: Bool, _ terminal: any OutputStreams) throws {
         if self.attach == true, self.image.isEmpty, self.container.isEmpty {
             throw CommandError(
                 "you must specify --container or create a new container using --image in order to attach."

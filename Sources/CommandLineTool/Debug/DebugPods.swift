@@ -11,7 +11,7 @@ struct DebugPods {
     var command: [String]
     /// The partial container spec from `--custom`.
     var custom: JSONValue?
-    var terminal: any Terminal
+    var terminal: any OutputStreams
 
     private func suffix() -> String {
         var generator = SystemRandomNumberGenerator()

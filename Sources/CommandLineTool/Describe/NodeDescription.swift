@@ -42,7 +42,7 @@ struct NodeDescription {
             out.line(0, "PodCIDR:", self.node.spec.podCIDR)
             out.line(0, "PodCIDRs:", self.node.spec.podCIDRs.joined(separator: ","))
         }
-        NodeUsage(pods: self.pods, allocatable: self.node.status.allocatable).write(&out, now: self.now)
+        AllocatedResources(pods: self.pods, allocatable: self.node.status.allocatable).write(&out, now: self.now)
         out.events(events)
         return out.formatted
     }

@@ -4,10 +4,10 @@ internal import Synchronization
 /// Shows what the server warns of, each text once.
 final class WarningTransport: APITransport {
     private let transport: HTTPAPITransport
-    private let terminal: any Terminal
+    private let terminal: any OutputStreams
     private let shown = Mutex<Set<String>>([])
 
-    init(_ transport: HTTPAPITransport, terminal: any Terminal) {
+    init(_ transport: HTTPAPITransport, terminal: any OutputStreams) {
         self.transport = transport
         self.terminal = terminal
     }

@@ -11,11 +11,11 @@ internal import UnixSignals
 final class PortForwarder: Sendable {
     private static let subprotocol = "SPDY/3.1+portforward.k8s.io"
 
-    private let terminal: any Terminal
+    private let terminal: any OutputStreams
     private let session: SPDYConnection
     private let requests = Mutex<Int>(0)
 
-    private init(_ socket: WebSocketConnection, _ terminal: any Terminal) {
+    private init(_ socket: WebSocketConnection, _ terminal: any OutputStreams) {
         self.terminal = terminal
         self.session = SPDYConnection(WebSocketTunnel(socket), role: .client)
     }

@@ -18,7 +18,7 @@ struct PortListeners: Sendable {
     /// Listens for all mappings; says where, and where not.
     ///
     /// - Throws: `CommandError` when no port can be listened on at all.
-    init(_ mappings: [PortMapping], on addresses: [ListenAddress], _ terminal: any Terminal) async throws {
+    init(_ mappings: [PortMapping], on addresses: [ListenAddress], _ terminal: any OutputStreams) async throws {
         var known: [PortMapping] = []
         var isAny = false
         for mapping in mappings {
@@ -40,7 +40,7 @@ struct PortListeners: Sendable {
     private mutating func listen(
         _ mapping: inout PortMapping,
         on addresses: [ListenAddress],
-        _ terminal: any Terminal
+        _ terminal: any OutputStreams
     ) async throws(CommandError) {
         var failures: [(text: String, isOptional: Bool)] = []
         for address in addresses {

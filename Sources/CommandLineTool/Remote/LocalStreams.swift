@@ -14,20 +14,20 @@ struct LocalStreams: Sendable {
     var isRaw: Bool
 
     /// Says so when there is no terminal to hand over.
-    init(stdin: Bool, tty: Bool, quiet: Bool, _ terminal: any Terminal) {
+    init(stdin: Bool, tty: Bool, quiet: Bool, _ terminal: any OutputStreams) {
         self.hasInput = stdin
-        self.isRaw = stdin && tty && Linux.Terminal.isTerminal(Self.input)
+        self.isRaw = stdin && tty && Terminal.isTerminal(Self.input)
         if stdin, tty, !self.isRaw, !quiet {
             terminal.writeError("Unable to use a TTY - input is not a terminal or the right kind of file\n")
         }
     }
 
     /// The size of the terminal that is handed over; nil where output does not go to one.
-    var size: Linux.Terminal.Size? { self.isRaw ? Linux.Terminal.size(of: Self.output) : nil }
+    var size: Terminal.Size? { self.isRaw ? Terminal.size(of: Self.output) : nil }
 
     /// A remote command between standard input, output and error.
-    func command(_ terminal: any Terminal) throws -> RemoteCommand {
-        var command = RemoteCommand { terminal.write(Array($0.readableBytesView)) }
+    func command(_ terminal: any OutputStreams) throws -> RemoteCommandClient {
+        var command = RemoteCommandClient { terminal.write(Array($0.readableBytesView)) }
         if !self.isRaw { command.error = { terminal.writeError(Array($0.readableBytesView)) } }
         if self.hasInput { command.input = try InputReader(try Descriptor(duplicating: Self.input)) }
         return command
@@ -35,7 +35,7 @@ struct LocalStreams: Sendable {
 
     /// Hands the terminal over for as long as `body` runs. Whatever ends the program gives it back.
     func whileAttached(_ body: @Sendable () async throws -> Void) async throws {
-        guard self.hasInput, Linux.Terminal.isTerminal(Self.input) else { return try await body() }
+        guard self.hasInput, Terminal.isTerminal(Self.input) else { return try await body() }
         if self.isRaw { try RawMode.enter(Self.input) }
         defer { RawMode.leave() }
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -32,7 +32,7 @@ struct PodAttachment {
         var command = try streams.command(session.terminal)
         if let size = streams.size {
             // A change of size makes programs draw what the newcomer has not seen.
-            let other = Linux.Terminal.Size(columns: size.columns &+ 1, rows: size.rows &+ 1)
+            let other = Terminal.Size(columns: size.columns &+ 1, rows: size.rows &+ 1)
             command.sizes = [other, size]
         }
         if !self.quiet { session.terminal.writeError("If you don't see a command prompt, try pressing enter.\n") }
@@ -51,7 +51,7 @@ struct PodAttachment {
         return request
     }
 
-    private func tellHowToReturn(_ container: PodContainer, isRaw: Bool, _ terminal: any Terminal) {
+    private func tellHowToReturn(_ container: PodContainer, isRaw: Bool, _ terminal: any OutputStreams) {
         guard !self.quiet, self.stdin, isRaw, self.pod.spec.restartPolicy == "Always" else { return }
         let command = "mctl attach \(self.pod.metadata.name) -c \(container.name) -i -t"
         terminal.write(

@@ -31,7 +31,7 @@ struct PodContainer: Sendable {
         _ name: String?,
         in pod: CoreV1.Pod,
         quiet: Bool,
-        _ terminal: any Terminal
+        _ terminal: any OutputStreams
     ) throws -> PodContainer {
         if let name, !name.isEmpty {
             guard let found = PodContainer(named: name, in: pod) else {

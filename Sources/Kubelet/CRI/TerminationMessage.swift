@@ -25,7 +25,7 @@ enum TerminationMessage {
     /// The last lines of a log as `kubectl logs` shows them, or the end of those.
     private static func tail(of path: String) -> String? {
         do throws(SyscallError) {
-            let file = try LogFile(path: path)
+            let file = try ContainerLogFile(path: path)
             file.seekToTail(lines: Self.logLinesMax)
             var filter = LogLineFilter(LogOptions())
             var text: [UInt8] = []

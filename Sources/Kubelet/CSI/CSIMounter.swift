@@ -31,7 +31,7 @@ struct CSIMounter: Sendable {
         let paths = CSIPaths(root: self.root)
         let target = paths.target(volume, pod: pod.metadata.uid)
         let system = self.system
-        let isMounted = try await BlockingWork.run {
+        let isMounted = try await FileThreads.run {
             try system.mountTable().entries.contains { $0.target == target }
         }
         let description = try await self.cluster.csiDriver(volume.driver)
@@ -50,7 +50,7 @@ struct CSIMounter: Sendable {
                 staging: staging,
                 attachment: Self.isAttached(volume, description) ? volume.attachment(node: self.nodeName) : ""
             )
-            try await BlockingWork.run {
+            try await FileThreads.run {
                 try record.write(in: paths.directory(volume, pod: pod.metadata.uid))
                 // A block volume's target is for the driver to make: a file that the device is mounted on.
                 try Files.makeDirectories(Files.parent(target), mode: 0o750)
@@ -67,7 +67,7 @@ struct CSIMounter: Sendable {
                     isReadOnly: volume.isReadOnly,
                     onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == "OnRootMismatch"
                 )
-                try await BlockingWork.run { try ownership.apply(to: target) }
+                try await FileThreads.run { try ownership.apply(to: target) }
             }
             return place
         }
@@ -206,20 +206,20 @@ struct CSIMounter: Sendable {
     /// Takes down all volumes of a pod, and what nobody else needs then.
     /// - Parameter directory: the pod's.
     func unmountAll(ofPod directory: String) async throws {
-        let found = try await BlockingWork.run { CSIRecord.all(ofPod: directory) }
+        let found = try await FileThreads.run { CSIRecord.all(ofPod: directory) }
         for (place, record) in found {
             let driver = try self.drivers.driver(record.driver)
             try await self.lock.with("\(record.driver)/\(record.handle)") {
                 try await driver.client.unpublish(volume: record.handle, at: record.target)
                 try await self.clear(record.target)
                 let root = self.root
-                let isShared = try await BlockingWork.run { record.isShared(below: root) }
+                let isShared = try await FileThreads.run { record.isShared(below: root) }
                 if !isShared, !record.staging.isEmpty {
                     try await driver.client.unstage(volume: record.handle, at: record.staging)
                     try await self.clear(record.staging)
                 }
                 // Until here the node says that it uses the volume, and whatever failed is tried again.
-                try await BlockingWork.run { try Files.removeTree(place) }
+                try await FileThreads.run { try Files.removeTree(place) }
             }
         }
     }
@@ -227,7 +227,7 @@ struct CSIMounter: Sendable {
     /// Removes what a driver has left where it had mounted something: never anything that is still mounted there.
     private func clear(_ path: String) async throws {
         let system = self.system
-        try await BlockingWork.run {
+        try await FileThreads.run {
             guard try system.mountTable().entries(below: path).isEmpty else {
                 throw OperationError("\(path) is still mounted")
             }

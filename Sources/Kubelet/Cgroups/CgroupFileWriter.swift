@@ -12,11 +12,11 @@ struct CgroupFileWriter: CgroupWriter {
     let system: any SystemCalls
 
     func exists(_ group: CgroupName) async -> Bool {
-        (try? await BlockingWork.run { self.isMade(group) }) ?? false
+        (try? await FileThreads.run { self.isMade(group) }) ?? false
     }
 
     func set(_ settings: CgroupSettings, of group: CgroupName) async throws {
-        try await BlockingWork.run {
+        try await FileThreads.run {
             try self.make(group)
             let path = group.path(self.driver)
             let files = settings.files(isUnified: self.layout.isUnified)
@@ -35,17 +35,17 @@ struct CgroupFileWriter: CgroupWriter {
         precondition(!group.words.isEmpty, "the top is not removed")
         for _ in 1..<Self.removalsMax {
             do {
-                return try await BlockingWork.run { try self.removeOnce(group) }
+                return try await FileThreads.run { try self.removeOnce(group) }
             } catch let error as SyscallError where error.errno == EBUSY {
                 try await ContinuousClock().sleep(for: Self.removalInterval)
             }
         }
-        try await BlockingWork.run { try self.removeOnce(group) }
+        try await FileThreads.run { try self.removeOnce(group) }
     }
 
     func directories(in group: CgroupName) async -> Set<String> {
         let paths = self.layout.directories(group.path(self.driver))
-        let names = try? await BlockingWork.run {
+        let names = try? await FileThreads.run {
             paths.flatMap { path in
                 ((try? Files.names(in: path)) ?? []).filter { Files.kind(of: "\(path)/\($0)") == .directory }
             }

@@ -36,7 +36,7 @@ final class ReferenceWatcher: Sendable {
     }
 
     /// Makes `names` what a pod refers to.
-    func require(_ names: PodReferences.Names, for metadata: MetaV1.ObjectMeta) {
+    func require(_ names: ReferencedObjects.Names, for metadata: MetaV1.ObjectMeta) {
         let namespace = metadata.namespace
         let configMaps = names.configMaps.map { Reference(isSecret: false, namespace: namespace, name: $0) }
         let secrets = names.secrets.map { Reference(isSecret: true, namespace: namespace, name: $0) }

@@ -55,7 +55,7 @@ final class DeviceManager: Sendable {
     func run() async throws {
         let directory = self.directory
         let socket = "\(directory)/kubelet.sock"
-        try await BlockingWork.run {
+        try await FileThreads.run {
             try Files.makeDirectories(directory, mode: 0o750)
             // Plugins see the kubelet's socket go and come, and register again.
             for name in try Files.names(in: directory) where name != Self.checkpointName {
@@ -232,7 +232,7 @@ final class DeviceManager: Sendable {
     private func save() async {
         let path = "\(self.directory)/\(Self.checkpointName)"
         do {
-            try await BlockingWork.run {
+            try await FileThreads.run {
                 // The newest state wins, whoever comes to write it.
                 try self.state.withLock { state in
                     let json = DeviceCheckpoint(state.ledger).json(state.ledger)

@@ -5,7 +5,7 @@ struct EnvironmentBuilder {
     typealias Variables = [(name: String, value: String)]
 
     let fields: PodFields
-    let references: PodReferences
+    let references: ReferencedObjects
 
     /// The variables in order, later ones of a name in the place of earlier ones.
     /// - Throws: `StartFailure` of stage `config` when something that is not optional is missing.

@@ -67,7 +67,7 @@ struct EvictionManager: Sendable {
             nodeFS: self.context.configuration.rootDirectory,
             imageFS: await self.images.mountPoint()
         )
-        return (try? await BlockingWork.run { reader.read() }) ?? NodeUsage()
+        return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()
     }
 
     private func isOver(uid: String) -> Bool {

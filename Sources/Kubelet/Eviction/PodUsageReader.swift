@@ -43,6 +43,6 @@ struct PodUsageReader: Sendable {
     }
 
     private static func measure(_ path: String) async -> DirectoryUsage {
-        (try? await BlockingWork.run { DirectoryUsage.of(path) }) ?? DirectoryUsage()
+        (try? await FileThreads.run { DirectoryUsage.of(path) }) ?? DirectoryUsage()
     }
 }

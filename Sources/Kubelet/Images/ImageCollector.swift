@@ -41,7 +41,7 @@ final class ImageCollector: Sendable {
         let configuration = self.context.configuration
         let system = self.context.system
         guard let path = await self.mountPoint(),
-            let disk = try? await BlockingWork.run({ try system.usage(ofFileSystemAt: path) }),
+            let disk = try? await FileThreads.run({ try system.usage(ofFileSystemAt: path) }),
             disk.capacityBytes > 0
         else { return }
         let used = disk.capacityBytes - min(disk.availableBytes, disk.capacityBytes)

@@ -12,17 +12,17 @@ struct LogReader {
 
     func read(_ path: String, _ write: ([UInt8]) async throws -> Void) async throws {
         var filter = LogLineFilter(self.options)
-        var file = try await BlockingWork.run { try LogFile(path: path) }
+        var file = try await FileThreads.run { try ContainerLogFile(path: path) }
         if let lines = self.options.tailLines {
             let first = file
-            try await BlockingWork.run { first.seekToTail(lines: lines) }
+            try await FileThreads.run { first.seekToTail(lines: lines) }
             if lines == 0, !self.options.follow { return }
         }
         while !Task.isCancelled, !filter.isFull {
             // Asked before the read, so that what was written last is not missed.
             let mayGrow = self.options.follow && self.isRunning()
             let current = file
-            let bytes = try await BlockingWork.run { try current.read() }
+            let bytes = try await FileThreads.run { try current.read() }
             if !bytes.isEmpty {
                 let output = filter.feed(bytes)
                 if !output.isEmpty { try await write(output) }
@@ -30,7 +30,7 @@ struct LogReader {
             }
             if self.options.follow, file.isReplaced {
                 // The old file is read to its end, so the new one begins at its own.
-                file = try await BlockingWork.run { try LogFile(path: path) }
+                file = try await FileThreads.run { try ContainerLogFile(path: path) }
                 continue
             }
             guard mayGrow else { return }

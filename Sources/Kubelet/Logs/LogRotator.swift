@@ -20,7 +20,7 @@ struct LogRotator: Sendable {
 
     func rotateAll() async {
         let (root, limit) = (self.context.configuration.podLogsDirectory, self.context.configuration.logMaxBytes)
-        let large = (try? await BlockingWork.run { LogRotation.largeFiles(below: root, limit: limit) }) ?? []
+        let large = (try? await FileThreads.run { ContainerLogRotation.largeFiles(below: root, limit: limit) }) ?? []
         // Nothing is asked of the runtime while all files are small, which is nearly always.
         guard !large.isEmpty, let containers = try? await self.context.cri.listContainers() else { return }
         for container in containers where container.state == .containerRunning {
@@ -35,12 +35,14 @@ struct LogRotator: Sendable {
     private func rotate(_ path: String, of id: String) async {
         let (filesMax, now) = (self.context.configuration.logMaxFiles, self.context.clock.now())
         do {
-            let aside = try await BlockingWork.run { try LogRotation.setAside(path, filesMax: filesMax, now: now) }
+            let aside = try await FileThreads.run {
+                try ContainerLogRotation.setAside(path, filesMax: filesMax, now: now)
+            }
             do {
                 try await self.context.cri.reopenContainerLog(id)
             } catch {
                 // The container still writes to the file that was set aside: it goes back to its place.
-                try await BlockingWork.run { try Files.rename(aside, to: path) }
+                try await FileThreads.run { try Files.rename(aside, to: path) }
                 throw error
             }
         } catch {

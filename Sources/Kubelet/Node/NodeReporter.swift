@@ -113,7 +113,7 @@ struct NodeReporter: Sendable {
 
     private func builder() async -> NodeStatusBuilder {
         let (root, system) = (self.configuration.rootDirectory, self.context.system)
-        let usage = try? await BlockingWork.run {
+        let usage = try? await FileThreads.run {
             try Files.makeDirectories(root)
             return try system.usage(ofFileSystemAt: root)
         }
@@ -134,7 +134,7 @@ struct NodeReporter: Sendable {
             handlers: (try? runtime.get())?.runtimeHandlers,
             images: (try? await self.context.cri.listImages()) ?? [],
             port: self.port,
-            volumesInUse: (try? await BlockingWork.run { CSIRecord.inUse(below: root) }) ?? [],
+            volumesInUse: (try? await FileThreads.run { CSIRecord.inUse(below: root) }) ?? [],
             devices: self.resources?.devices.amounts ?? [:]
         )
     }

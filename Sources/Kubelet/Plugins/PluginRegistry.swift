@@ -46,7 +46,7 @@ struct PluginRegistry: Sendable {
         var known: [String: Known] = [:]
         while !Task.isCancelled {
             let directory = self.directory
-            let found = try? await BlockingWork.run { try Self.sockets(in: directory) }
+            let found = try? await FileThreads.run { try Self.sockets(in: directory) }
             if let found { await self.compare(found, &known) }
             try? await ContinuousClock().sleep(for: Self.interval)
         }

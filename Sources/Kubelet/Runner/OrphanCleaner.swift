@@ -58,15 +58,15 @@ struct OrphanCleaner: Sendable {
         let alive = running
         await self.tools.cgroups?.removeAll { alive.contains($0) || self.pods.knows(uid: $0) }
         let root = "\(self.tools.context.configuration.rootDirectory)/pods"
-        let names = (try? await BlockingWork.run { try Files.names(in: root) }) ?? []
+        let names = (try? await FileThreads.run { try Files.names(in: root) }) ?? []
         for uid in names where !running.contains(uid) && !self.pods.knows(uid: uid) {
             let pod = CoreV1.Pod { $0.metadata.uid = uid }
             let paths = PodPaths(self.tools.context.configuration, pod.metadata)
             let mounter = VolumeMounter(pod: pod, paths: paths, system: self.tools.context.system)
             do {
-                try await BlockingWork.run { try mounter.unmountParts() }
+                try await FileThreads.run { try mounter.unmountParts() }
                 try await self.tools.csi?.unmountAll(ofPod: paths.root)
-                try await BlockingWork.run { try mounter.unmount() }
+                try await FileThreads.run { try mounter.unmount() }
             } catch {
                 self.tools.context.logger.warning(
                     "could not remove what is left of a pod",
@@ -80,7 +80,7 @@ struct OrphanCleaner: Sendable {
     /// Removes the logs of the pods with these uids.
     private func cleanLogs(_ isOrphan: (String) -> Bool) async {
         let root = self.tools.context.configuration.podLogsDirectory
-        for name in (try? await BlockingWork.run { try Files.names(in: root) }) ?? [] {
+        for name in (try? await FileThreads.run { try Files.names(in: root) }) ?? [] {
             // `<namespace>_<name>_<uid>`; other logs may be there, too.
             let parts = name.split(separator: "_", omittingEmptySubsequences: false)
             guard parts.count == 3, isOrphan(String(parts[2])) else { continue }

@@ -62,7 +62,7 @@ final class PodManager: Sendable {
 
     /// A pod is to run as it is described, or its description changed.
     func update(_ pod: CoreV1.Pod) {
-        self.references?.require(PodReferences.all(of: pod.spec), for: pod.metadata)
+        self.references?.require(ReferencedObjects.all(of: pod.spec), for: pod.metadata)
         let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
             if let runner = runners[pod.metadata.uid] { return (runner, false) }
             let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.resize($0, $1)) }

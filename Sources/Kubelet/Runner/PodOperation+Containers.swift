@@ -36,7 +36,7 @@ extension PodOperation {
     private func create(_ container: CoreV1.Container, _ request: StartRequest) async throws -> String {
         for id in request.replacing { try? await self.cri.removeContainer(id) }
         try await self.checkUser(of: container)
-        let names = PodReferences.environment(of: container)
+        let names = ReferencedObjects.environment(of: container)
         let references = try await self.references(names, withServices: true)
         let environment = try EnvironmentBuilder(fields: self.fields, references: references).build(container)
         let files = ContainerFiles(
@@ -50,7 +50,7 @@ extension PodOperation {
         )
         let hosts = self.hostsFile
         let (paths, logs) = (self.paths, "\(self.paths.logs)/\(container.name)")
-        let mounts = try await BlockingWork.run {
+        let mounts = try await FileThreads.run {
             try Files.write(Array(hosts.utf8), to: paths.hostsFile)
             try Files.makeDirectories(logs)
             return try files.mounts(attempt: request.attempt, environment: environment)

@@ -58,7 +58,7 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            found += RegistryCredentials.find(in: secret.data, for: image)
+            found += PullSecret.find(in: secret.data, for: image)
         }
         return found
     }

@@ -8,7 +8,7 @@ internal import Synchronization
 extension PodOperation {
     /// - Returns: when they have to be renewed.
     func mountVolumes() async -> Result<Instant?, OperationError> {
-        let names = PodReferences.volumes(of: self.pod.spec)
+        let names = ReferencedObjects.volumes(of: self.pod.spec)
         do {
             var builder = PayloadBuilder(
                 fields: self.fields,
@@ -28,7 +28,7 @@ extension PodOperation {
                 refreshes.append(self.context.steady.now() + Self.republishInterval)
             }
             let (ready, payloads, refreshAt) = (mounter, builder, refreshes.min())
-            let places = try await BlockingWork.run { try ready.mount(payloads) }
+            let places = try await FileThreads.run { try ready.mount(payloads) }
             self.shared.volumePlaces.withLock { $0 = places }
             return .success(refreshAt)
         } catch let error as OperationError {
@@ -99,9 +99,9 @@ extension PodOperation {
     func unmountVolumes() async -> Result<Void, OperationError> {
         let mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
         do {
-            try await BlockingWork.run { try mounter.unmountParts() }
+            try await FileThreads.run { try mounter.unmountParts() }
             try await self.tools.csi?.unmountAll(ofPod: self.paths.root)
-            try await BlockingWork.run { try mounter.unmount() }
+            try await FileThreads.run { try mounter.unmount() }
             self.shared.volumePlaces.withLock { $0 = [:] }
             // Nothing of the pod runs any more.
             await self.tools.cgroups?.remove(self.pod)
@@ -116,8 +116,8 @@ extension PodOperation {
     }
 
     /// Fetches what is named; what does not exist is left out.
-    func references(_ names: PodReferences.Names, withServices: Bool) async throws -> PodReferences {
-        var references = PodReferences()
+    func references(_ names: ReferencedObjects.Names, withServices: Bool) async throws -> ReferencedObjects {
+        var references = ReferencedObjects()
         let namespace = self.pod.metadata.namespace
         for name in names.configMaps.sorted() {
             references.configMaps[name] = try await self.tools.cluster.configMap(name, namespace: namespace)

@@ -84,7 +84,7 @@ struct PodOperation: Sendable {
     private func runSandbox(_ attempt: UInt32) async -> Result<ObservedSandbox, OperationError> {
         do {
             let logs = self.paths.logs
-            try await BlockingWork.run { try Files.makeDirectories(logs) }
+            try await FileThreads.run { try Files.makeDirectories(logs) }
             try await self.makeGroup()
             let config = try await self.sandboxBuilder().build(attempt: attempt)
             let handler = try await self.runtimeHandler()
@@ -158,11 +158,11 @@ struct PodOperation: Sendable {
         try? await self.cri.removeContainer(id)
         let log = self.snapshot.observation.containers.first { $0.id == id }?.logPath ?? ""
         guard !log.isEmpty else { return }
-        try? await BlockingWork.run { try LogRotation.removeAll(log) }
+        try? await FileThreads.run { try ContainerLogRotation.removeAll(log) }
     }
 
     static func removeLogs(_ path: String) async {
         // What cannot be removed is only a log: it must not hold the pod back.
-        try? await BlockingWork.run { try Files.removeTree(path) }
+        try? await FileThreads.run { try Files.removeTree(path) }
     }
 }

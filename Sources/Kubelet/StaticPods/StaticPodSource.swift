@@ -42,7 +42,7 @@ final class StaticPodSource: Sendable {
     @discardableResult
     func scan(_ complaints: inout Set<String>) async -> [CoreV1.Pod] {
         let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
-        let results = (try? await BlockingWork.run { try Self.read(directory, nodeName: nodeName, now: now) }) ?? []
+        let results = (try? await FileThreads.run { try Self.read(directory, nodeName: nodeName, now: now) }) ?? []
         var wanted: [CoreV1.Pod] = []
         for result in results {
             switch result {
@@ -75,7 +75,7 @@ final class StaticPodSource: Sendable {
             guard Files.kind(of: path) != .directory else { return nil }
             do {
                 let bytes = try Files.read(path, upTo: 10 << 20)
-                return .success(try Manifest.pod(bytes, path: path, nodeName: nodeName, now: now))
+                return .success(try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now))
             } catch let error as OperationError {
                 return .failure(error)
             } catch {
@@ -105,7 +105,7 @@ final class StaticPodSource: Sendable {
                 // It is made below.
             }
             let node: CoreV1.Node = try await client.get(name: self.context.node.name)
-            self.adopt(try await client.create(Manifest.mirror(of: pod, node: node)), of: pod, cluster)
+            self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)
             return true
         } catch {
             self.context.logger.debug(

@@ -106,7 +106,7 @@ struct PodStats {
     }
 
     private static func measure(_ path: String) async -> DirectoryUsage {
-        (try? await BlockingWork.run { DirectoryUsage.of(path) }) ?? DirectoryUsage()
+        (try? await FileThreads.run { DirectoryUsage.of(path) }) ?? DirectoryUsage()
     }
 }
 

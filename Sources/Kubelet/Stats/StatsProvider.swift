@@ -14,6 +14,6 @@ struct StatsProvider: Sendable {
         if let usage = await self.csi?.usage(at: place, ofPod: directory) { return usage }
         let system = self.context.system
         // A file system whose server is gone may not answer.
-        return try? await BlockingWork.run { try system.usage(ofFileSystemAt: place) }
+        return try? await FileThreads.run { try system.usage(ofFileSystemAt: place) }
     }
 }

@@ -25,7 +25,7 @@ struct UserNamespaces: Sendable {
     func namespace(for pod: CoreV1.Pod) async throws -> CRI.UserNamespace? {
         guard pod.spec.hostUsers == false else { return nil }
         let uid = pod.metadata.uid
-        let first = try await self.choice.with("") { try await BlockingWork.run { try self.range(of: uid) } }
+        let first = try await self.choice.with("") { try await FileThreads.run { try self.range(of: uid) } }
         let ids = CRI.IDMapping {
             $0.hostId = first
             $0.length = Self.idsPerPod

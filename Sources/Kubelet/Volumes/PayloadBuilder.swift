@@ -15,7 +15,7 @@ struct PayloadBuilder {
     private static let defaultMode: Int32 = 0o644
 
     let fields: PodFields
-    let references: PodReferences
+    let references: ReferencedObjects
     /// By the path of the projection.
     var tokens: [String: Token] = [:]
 

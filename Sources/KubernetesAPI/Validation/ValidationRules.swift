@@ -33,7 +33,7 @@ enum ValidationRules {
         DaemonSetRules.register(&table)
         JobRules.register(&table)
         CronJobRules.register(&table)
-        ServiceRules.register(&table)
+        ServiceSpecRules.register(&table)
         EndpointRules.register(&table)
         IngressRules.register(&table)
         IngressClassRules.register(&table)

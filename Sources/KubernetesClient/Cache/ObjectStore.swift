@@ -81,7 +81,7 @@ package struct ObjectStore: Sendable {
 
     /// Forgets an object that this process deleted, before the watch tells of it. Another object may have its name by
     /// now: only the one with this uid is forgotten.
-    package mutating func bury(_ key: ObjectKey, uid: String) -> ObjectChange? {
+    package mutating func removeDeleted(_ key: ObjectKey, uid: String) -> ObjectChange? {
         let metadata: MetaV1.ObjectMeta? = self.objects[key].map { $0[1] }
         guard metadata?.uid == uid, let change = self.remove(key) else { return nil }
         if let version = change.old.flatMap(Self.version) { self.tombstones.insert(key, at: version) }

@@ -7,11 +7,11 @@ internal import Wire
 /// want the same.
 final class EtcdWatchReceiver: WatchReceiver {
     private let id: Int64
-    private let options: WatchOptions
+    private let options: EtcdWatchOptions
     private let member: StoreMember
     private let responses: RPCWriter<Etcd.WatchResponse>
 
-    init(id: Int64, options: WatchOptions, member: StoreMember, responses: RPCWriter<Etcd.WatchResponse>) {
+    init(id: Int64, options: EtcdWatchOptions, member: StoreMember, responses: RPCWriter<Etcd.WatchResponse>) {
         self.id = id
         self.options = options
         self.member = member

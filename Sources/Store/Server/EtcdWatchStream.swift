@@ -66,7 +66,7 @@ final class EtcdWatchStream: Sendable {
             try await self.end(id, StoreError(.compacted, EtcdText.compacted, compactRevision: compactRevision))
             return nil
         }
-        let options = WatchOptions(request)
+        let options = EtcdWatchOptions(request)
         if options.wantsProgress { self.state.withLock { _ = $0.subscribed.insert(id) } }
         return { try await self.run(id, watch, options) }
     }
@@ -140,7 +140,7 @@ final class EtcdWatchStream: Sendable {
         }
     }
 
-    private func run(_ id: Int64, _ watch: HubWatch, _ options: WatchOptions) async throws {
+    private func run(_ id: Int64, _ watch: HubWatch, _ options: EtcdWatchOptions) async throws {
         let receiver = EtcdWatchReceiver(id: id, options: options, member: self.member, responses: self.responses)
         do {
             while let (changes, revision) = try await watch.next(receiver: receiver) {
@@ -178,7 +178,7 @@ final class EtcdWatchStream: Sendable {
         _ events: [ChangeEvent],
         _ id: Int64,
         _ revision: Int64,
-        _ options: WatchOptions
+        _ options: EtcdWatchOptions
     ) async throws {
         guard options.mayFragment else {
             let header = self.member.encodedHeader(revision: revision)
@@ -188,7 +188,7 @@ final class EtcdWatchStream: Sendable {
         let events = events.map(StoreEvent.init)
         let messages = events.map { EtcdMVCC.Event($0, withPrevious: options.wantsPrevious) }
         let header = self.member.header(revision: revision)
-        for (part, isLast) in WatchOptions.fragments(events, messages) {
+        for (part, isLast) in EtcdWatchOptions.fragments(events, messages) {
             try await self.write(id, header: header) { response in
                 response.events = part
                 response.fragment = !isLast

@@ -5,7 +5,7 @@ internal import Wire
 
 /// The objects of a request and its answer as an event shows them, in JSON whatever they were sent in.
 struct AuditObjects {
-    let request: APIRequest
+    let request: ServerRequest
     let omitsManagedFields: Bool
 
     /// The `requestObject`: the decoded request body; nil if it cannot be decoded.
@@ -24,14 +24,14 @@ struct AuditObjects {
     }
 
     /// The `responseObject`: the decoded response body; nil for streams.
-    func answered(_ response: APIResponse) -> JSONValue? {
+    func answered(_ response: ServerResponse) -> JSONValue? {
         guard let bytes = Self.bytes(of: response) else { return nil }
         let isProtobuf = response.headers.first("content-type")?.hasPrefix("application/vnd.kubernetes") == true
         return (isProtobuf ? Self.protobuf(bytes) : try? JSONParser.parse(bytes)).map(self.trimmed)
     }
 
     /// The answer's code, and of a failure what it says.
-    static func status(_ response: APIResponse) -> JSONValue {
+    static func status(_ response: ServerResponse) -> JSONValue {
         var status: JSONObject = ["metadata": [:]]
         if response.status >= 400, let bytes = Self.bytes(of: response) {
             let isProtobuf = response.headers.first("content-type")?.hasPrefix("application/vnd.kubernetes") == true
@@ -44,7 +44,7 @@ struct AuditObjects {
         return .object(status)
     }
 
-    private static func bytes(of response: APIResponse) -> [UInt8]? {
+    private static func bytes(of response: ServerResponse) -> [UInt8]? {
         guard case .whole(let buffer) = response.body, buffer.readableBytes > 0 else { return nil }
         return Array(buffer.readableBytesView)
     }

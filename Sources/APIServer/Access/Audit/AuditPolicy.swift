@@ -72,7 +72,7 @@ struct AuditPolicy: Sendable {
     }
 
     /// The audit decision for a request. Requests that match no rule are not logged.
-    func verdict(for request: APIRequest) -> Verdict {
+    func verdict(for request: ServerRequest) -> Verdict {
         self.rules.first { $0.matches(request) }?.verdict ?? Verdict()
     }
 }
@@ -94,7 +94,7 @@ extension AuditPolicy.Rule {
         self.nonResourceURLs = rule.nonResourceURLs
     }
 
-    fileprivate func matches(_ request: APIRequest) -> Bool {
+    fileprivate func matches(_ request: ServerRequest) -> Bool {
         let (user, info) = (request.user, request.info)
         guard self.users.isEmpty || self.users.contains(user.name) else { return false }
         guard self.userGroups.isEmpty || self.userGroups.contains(where: user.groups.contains) else { return false }

@@ -12,11 +12,11 @@ final class AuditRecord: Sendable {
     }
 
     let verdict: AuditPolicy.Verdict
-    private let request: APIRequest
+    private let request: ServerRequest
     private let peer: PeerIdentity
     private let state = Mutex(State())
 
-    init(_ request: APIRequest, _ peer: PeerIdentity, _ verdict: AuditPolicy.Verdict) {
+    init(_ request: ServerRequest, _ peer: PeerIdentity, _ verdict: AuditPolicy.Verdict) {
         self.request = request
         self.peer = peer
         self.verdict = verdict
@@ -42,7 +42,7 @@ final class AuditRecord: Sendable {
     }
 
     /// The event of a stage, as a line of JSON.
-    func line(_ stage: AuditStage, _ response: APIResponse?, now: Instant) -> [UInt8] {
+    func line(_ stage: AuditStage, _ response: ServerResponse?, now: Instant) -> [UInt8] {
         let state = self.state.withLock { $0 }
         var event: JSONObject = [
             "kind": "Event", "apiVersion": "audit.k8s.io/v1", "level": .string(self.verdict.level.rawValue),

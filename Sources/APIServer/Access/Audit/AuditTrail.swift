@@ -8,7 +8,7 @@ struct AuditTrail: Sendable {
     let clock: any WallClock
 
     /// A request has come and its sender is known; nil when nothing of it is written down.
-    func begin(_ request: APIRequest, _ peer: PeerIdentity) -> AuditRecord? {
+    func begin(_ request: ServerRequest, _ peer: PeerIdentity) -> AuditRecord? {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return nil }
         let record = AuditRecord(request, peer, verdict)
@@ -17,24 +17,24 @@ struct AuditTrail: Sendable {
     }
 
     /// The head of an answer that goes on for long is out.
-    func started(_ record: AuditRecord, _ response: APIResponse) {
+    func started(_ record: AuditRecord, _ response: ServerResponse) {
         self.write(record, .responseStarted, response)
     }
 
     /// The answer is complete, or broken off.
-    func complete(_ record: AuditRecord, _ response: APIResponse) {
+    func complete(_ record: AuditRecord, _ response: ServerResponse) {
         guard record.complete() else { return }
         self.write(record, .responseComplete, response)
     }
 
     /// A request whose sender nobody knows.
-    func refuse(_ request: APIRequest, _ peer: PeerIdentity, _ response: APIResponse) {
+    func refuse(_ request: ServerRequest, _ peer: PeerIdentity, _ response: ServerResponse) {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return }
         self.write(AuditRecord(request, peer, verdict), .responseStarted, response)
     }
 
-    private func write(_ record: AuditRecord, _ stage: AuditStage, _ response: APIResponse?) {
+    private func write(_ record: AuditRecord, _ stage: AuditStage, _ response: ServerResponse?) {
         guard !record.verdict.omittedStages.contains(stage) else { return }
         self.log.write(record.line(stage, response, now: self.clock.now()))
     }

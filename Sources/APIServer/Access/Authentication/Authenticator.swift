@@ -16,7 +16,7 @@ struct Authenticator: Sendable {
     let anonymousPaths: Set<String>?
 
     /// Throws when all that the request shows is no good, or when it shows nothing where it must.
-    func authenticate(_ request: APIRequest, peer: PeerIdentity) async throws -> User {
+    func authenticate(_ request: ServerRequest, peer: PeerIdentity) async throws -> User {
         if let proxy, let user = proxy.user(of: request, peer, now: self.clock.now()) { return user }
         let certificate = peer.certificates.first
         if let certificate, let user = self.user(ofCertificate: certificate) { return user }

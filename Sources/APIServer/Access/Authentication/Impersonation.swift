@@ -10,7 +10,7 @@ struct Impersonation: Sendable {
     let authorizer: any Authorizer
 
     /// The impersonated user; the requester itself if there is no impersonation.
-    func user(of request: APIRequest) async throws -> User {
+    func user(of request: ServerRequest) async throws -> User {
         let headers = request.headers
         let groups = headers.all("impersonate-group")
         let extra = Self.extra(headers)
@@ -62,7 +62,7 @@ struct Impersonation: Sendable {
         return extra
     }
 
-    private func check(_ target: Target, _ request: APIRequest) async throws {
+    private func check(_ target: Target, _ request: ServerRequest) async throws {
         var question = AuthorizationRequest(user: request.user, verb: "impersonate")
         question.group = target.group
         question.resource = target.resource

@@ -13,7 +13,7 @@ struct ProxyAuthenticator: Sendable {
     }
 
     /// Nil when the peer is no such proxy, or names nobody.
-    func user(of request: APIRequest, _ peer: PeerIdentity, now: Instant) -> User? {
+    func user(of request: ServerRequest, _ peer: PeerIdentity, now: Instant) -> User? {
         let headers = request.headers
         let configuration = self.configuration
         guard let name = configuration.usernameHeaders.lazy.compactMap({ headers.first($0.lowercased()) }).first,

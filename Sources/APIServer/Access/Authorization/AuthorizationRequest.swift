@@ -23,7 +23,7 @@ struct AuthorizationRequest: Hashable, Sendable {
         self.verb = verb
     }
 
-    init(_ request: APIRequest) {
+    init(_ request: ServerRequest) {
         let info = request.info
         self.init(user: request.user, verb: info.verb)
         self.isResourceRequest = info.isResourceRequest

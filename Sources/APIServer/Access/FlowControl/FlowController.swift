@@ -16,12 +16,12 @@ final class FlowController: Sendable {
     private let state = Mutex(FlowState())
 
     /// Nil when the kinds of flow control are not served.
-    init?(_ stored: StoredObjects, _ hubs: WatchHubs, totalSeats: Int, waitMax: Duration) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, totalSeats: Int, waitMax: Duration) {
         guard let schemas = stored.of(FlowControlV1.FlowSchema.self),
             let levels = stored.of(FlowControlV1.PriorityLevelConfiguration.self)
         else { return nil }
-        self.schemas = ObjectMirror(schemas, hubs)
-        self.levels = ObjectMirror(levels, hubs)
+        self.schemas = ObjectMirror(schemas, watchCaches)
+        self.levels = ObjectMirror(levels, watchCaches)
         self.totalSeats = totalSeats
         self.waitMax = waitMax
     }
@@ -50,7 +50,7 @@ final class FlowController: Sendable {
 
     /// Returns when the request may run; nil where no flow schema matches it. Throws `FlowRefused` when there is too
     /// much to do, and `CancellationError` when nobody waits for the answer any more.
-    func enter(_ request: APIRequest, seats: Int) async throws -> FlowTicket? {
+    func enter(_ request: ServerRequest, seats: Int) async throws -> FlowTicket? {
         let now = self.now
         let (answer, wakes) = self.state.withLock { state in
             let wakes = self.refresh(&state, now: now)

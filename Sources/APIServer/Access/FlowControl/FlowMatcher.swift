@@ -20,7 +20,7 @@ struct FlowMatcher {
     }
 
     /// Nil when no schema matches, which the mandatory ones prevent.
-    func flow(of request: APIRequest) -> Flow? {
+    func flow(of request: ServerRequest) -> Flow? {
         guard let schema = self.schemas.first(where: { $0.matches(request) }) else { return nil }
         let distinguisher =
             switch schema.distinguisher {
@@ -59,7 +59,7 @@ private struct Schema {
         }
     }
 
-    func matches(_ request: APIRequest) -> Bool {
+    func matches(_ request: ServerRequest) -> Bool {
         self.rules.contains { rule in
             guard rule.subjects.contains(where: { $0.matches(request.user) }) else { return false }
             return request.info.isResourceRequest

@@ -47,7 +47,7 @@ struct FlowState {
         return self.decide(self.dispatcher.configure(levels, totalSeats: totalSeats, now: now), .success(()), now: now)
     }
 
-    mutating func enter(_ request: APIRequest, seats: Int, deadline: Duration, now: Duration) -> (Answer, [Wake]) {
+    mutating func enter(_ request: ServerRequest, seats: Int, deadline: Duration, now: Duration) -> (Answer, [Wake]) {
         guard let flow = self.matcher.flow(of: request), let level = self.dispatcher.levels[flow.level] else {
             return (.unmatched, [])
         }

@@ -5,7 +5,7 @@ enum WorkEstimate {
     private static let objectsPerSeat = 100
     private static let seatsMax = 10
 
-    static func seats(of request: APIRequest, counts: ObjectCounts) -> Int {
+    static func seats(of request: ServerRequest, counts: ObjectCounts) -> Int {
         guard request.info.verb == "list" else { return 1 }
         let query = request.query
         // A list of the one object of a name.

@@ -20,12 +20,12 @@ struct ValidatingPolicies: AdmissionStep {
     private let programs = ProgramCache()
 
     /// Nil when the kinds are not served.
-    init?(_ stored: StoredObjects, _ hubs: WatchHubs, authorizer: any Authorizer) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, authorizer: any Authorizer) {
         guard let policies = stored.of(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self),
             let bindings = stored.of(AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding.self)
         else { return nil }
-        self.policies = ObjectMirror(policies, hubs)
-        self.bindings = ObjectMirror(bindings, hubs)
+        self.policies = ObjectMirror(policies, watchCaches)
+        self.bindings = ObjectMirror(bindings, watchCaches)
         self.matcher = AdmissionMatcher(stored: stored)
         self.parameters = PolicyParameters(stored: stored)
         self.authorizer = authorizer

@@ -8,7 +8,7 @@ struct AdmissionWebhooks: Sendable {
     /// Nil when the configurations of webhooks are not served.
     init?(
         _ stored: StoredObjects,
-        _ hubs: WatchHubs,
+        _ watchCaches: WatchCaches,
         _ servers: RemoteServers,
         authorizer: any Authorizer,
         makeUID: @escaping @Sendable () -> String
@@ -19,12 +19,12 @@ struct AdmissionWebhooks: Sendable {
         let matcher = WebhookMatcher(matcher: AdmissionMatcher(stored: stored), authorizer: authorizer)
         let dispatcher = WebhookDispatcher(stored: stored, servers: servers, makeUID: makeUID)
         self.mutating = MutatingWebhooks(
-            configurations: ObjectMirror(mutating, hubs),
+            configurations: ObjectMirror(mutating, watchCaches),
             matcher: matcher,
             dispatcher: dispatcher
         )
         self.validating = ValidatingWebhooks(
-            configurations: ObjectMirror(validating, hubs),
+            configurations: ObjectMirror(validating, watchCaches),
             matcher: matcher,
             dispatcher: dispatcher
         )

@@ -16,14 +16,14 @@ final class APIServices: Sendable {
         var observers: [AsyncStream<Void>.Continuation] = []
     }
 
-    let objects: ObjectStore
-    private let follower: HubFollower
+    let objects: ResourceStorage
+    private let follower: CacheFollower
     private let filled = StartGate()
     private let state = Mutex(State())
 
-    init(_ objects: ObjectStore, _ hubs: WatchHubs) {
+    init(_ objects: ResourceStorage, _ watchCaches: WatchCaches) {
         self.objects = objects
-        self.follower = HubFollower(objects, hubs)
+        self.follower = CacheFollower(objects, watchCaches)
     }
 
     /// All of them, by name.

@@ -10,7 +10,7 @@ struct AggregatedEndpoint: Sendable {
     let proxy: ProxyAuthentication?
 
     /// Nil where this server answers itself.
-    func respond(_ request: APIRequest) async -> APIResponse? {
+    func respond(_ request: ServerRequest) async -> ServerResponse? {
         // Descriptions of versions lie with these.
         let description = "/openapi/v3"
         let path = request.info.path
@@ -22,7 +22,7 @@ struct AggregatedEndpoint: Sendable {
             return Self.unavailable("service unavailable")
         }
         let (user, auditID) = (request.user, request.notes.auditID)
-        return APIResponse(
+        return ServerResponse(
             body: .forwarded { request, response in
                 try await self.forward(request, response, to: peer, of: user, auditID: auditID)
             }
@@ -37,8 +37,8 @@ struct AggregatedEndpoint: Sendable {
     }
 
     /// As in Kubernetes it is a text, and no `Status`.
-    private static func unavailable(_ text: String) -> APIResponse {
-        var response = APIResponse.text(text + "\n", status: 503)
+    private static func unavailable(_ text: String) -> ServerResponse {
+        var response = ServerResponse.text(text + "\n", status: 503)
         response.headers.append("x-content-type-options", "nosniff")
         return response
     }

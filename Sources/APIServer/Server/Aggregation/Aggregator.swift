@@ -10,7 +10,7 @@ final class Aggregator: Sendable {
     /// Nil when registrations of servers are not served.
     init?(_ service: ResourceService, _ remote: RemoteServers, _ configuration: APIServer.Configuration) {
         guard let objects = service.stored.of(APIRegistrationV1.APIService.self) else { return nil }
-        let services = APIServices(objects, service.hubs)
+        let services = APIServices(objects, service.watchCaches)
         let servers = AggregatedServers(
             resolver: ServiceResolver(stored: service.stored, usesEndpoints: configuration.routesToEndpoints),
             servers: remote,

@@ -22,8 +22,12 @@ struct AvailabilityLoop: Sendable {
         var pause = Self.pause.first
         while !Task.isCancelled {
             do {
-                let hub = self.service.hubs.hub(for: self.services.objects)
-                let own = HubChange(hub: hub, interest: .everything, cursor: try await hub.currentRevision())
+                let watchCache = self.service.watchCaches.watchCache(for: self.services.objects)
+                let own = CacheChange(
+                    watchCache: watchCache,
+                    interest: .everything,
+                    cursor: try await watchCache.currentRevision()
+                )
                 let all = try await self.services.objects.list().map { APIService(underlying: $0) }
                 let references = all.compactMap(\.spec.service)
                 let watched = try await [own] + self.changes(of: references)
@@ -40,23 +44,23 @@ struct AvailabilityLoop: Sendable {
     }
 
     /// The changes of services and of their endpoints from now on.
-    private func changes(of references: [APIRegistrationV1.ServiceReference]) async throws -> [HubChange] {
+    private func changes(of references: [APIRegistrationV1.ServiceReference]) async throws -> [CacheChange] {
         guard !references.isEmpty else { return [] }
         let stored = self.service.stored
-        var watched: [HubChange] = []
+        var watched: [CacheChange] = []
         for objects in [stored.of(CoreV1.Service.self), stored.of(CoreV1.Endpoints.self)].compactMap(\.self) {
-            let hub = self.service.hubs.hub(for: objects)
-            let cursor = try await hub.currentRevision()
+            let watchCache = self.service.watchCaches.watchCache(for: objects)
+            let cursor = try await watchCache.currentRevision()
             for reference in references {
                 let key = objects.codec.keys.key(namespace: reference.namespace, name: reference.name)
-                watched.append(HubChange(hub: hub, interest: .key(key), cursor: cursor))
+                watched.append(CacheChange(watchCache: watchCache, interest: .key(key), cursor: cursor))
             }
         }
         return watched
     }
 
     /// Waits for a change, but no longer than `wait`; returns whether there was one.
-    private static func change(of watched: [HubChange], upTo wait: Duration?) async -> Bool {
+    private static func change(of watched: [CacheChange], upTo wait: Duration?) async -> Bool {
         await withTaskGroup(of: Bool.self) { group in
             if let wait {
                 group.addTask {

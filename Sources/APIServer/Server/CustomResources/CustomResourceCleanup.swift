@@ -10,7 +10,7 @@ struct CustomResourceCleanup: Sendable {
     private static let pause = Duration.milliseconds(200)
 
     let service: ResourceService
-    let objects: ObjectStore
+    let objects: ResourceStorage
 
     /// Throws where objects remain.
     func run(_ definition: Definition) async throws {
@@ -33,7 +33,7 @@ struct CustomResourceCleanup: Sendable {
         try await self.finish(name, "InstanceDeletionCompleted", "removed all instances")
     }
 
-    private func deleteAll(_ instances: ObjectStore) async throws {
+    private func deleteAll(_ instances: ResourceStorage) async throws {
         let request = DeletionRequest()
         let strategy = instances.codec.definition.strategy
         for object in try await instances.list() {
@@ -56,7 +56,7 @@ struct CustomResourceCleanup: Sendable {
     }
 
     private func change(_ name: String, _ edit: @Sendable (inout Definition) -> Void) async throws
-        -> ObjectStore.Updated
+        -> ResourceStorage.Updated
     {
         try await self.objects.update(namespace: "", name: name) { current in
             var definition = Definition(underlying: current)

@@ -21,8 +21,8 @@ final class CustomResourceDefinitions: Sendable {
     }
 
     private let service: ResourceService
-    private let objects: ObjectStore
-    private let follower: HubFollower
+    private let objects: ResourceStorage
+    private let follower: CacheFollower
     private let known = Mutex<[[UInt8]: Known]>([:])
     private let filled = StartGate()
     private let changes: AsyncStream<Void>
@@ -33,7 +33,7 @@ final class CustomResourceDefinitions: Sendable {
         guard let objects = service.stored.of(Definition.self) else { return nil }
         self.service = service
         self.objects = objects
-        self.follower = HubFollower(objects, service.hubs)
+        self.follower = CacheFollower(objects, service.watchCaches)
         (self.changes, self.changed) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 

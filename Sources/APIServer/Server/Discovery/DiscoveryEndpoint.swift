@@ -14,7 +14,7 @@ struct DiscoveryEndpoint: Sendable {
         DiscoveryDocuments(DiscoveredGroups(self.catalog.resources, self.services?.remote ?? []))
     }
 
-    func respond(_ request: APIRequest) async throws -> APIResponse? {
+    func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         guard request.method == "GET" || request.method == "HEAD" else { return nil }
         let segments = request.info.path.split(separator: "/").map(String.init)
         switch segments.first {
@@ -33,17 +33,17 @@ struct DiscoveryEndpoint: Sendable {
         }
     }
 
-    private func answer(_ request: APIRequest, _ message: Message?) -> APIResponse? {
+    private func answer(_ request: ServerRequest, _ message: Message?) -> ServerResponse? {
         guard let message else { return nil }
         let representation = Negotiation.choose(request, forms: []) ?? .json
-        return APIResponse(
+        return ServerResponse(
             contentType: representation.contentType(isStream: false),
             bytes: MessageBytes.encode(message, representation)
         )
     }
 
     /// The whole of discovery in one document, for clients that ask for it.
-    private func aggregated(_ request: APIRequest, _ message: Message) throws -> APIResponse? {
+    private func aggregated(_ request: ServerRequest, _ message: Message) throws -> ServerResponse? {
         guard let (encoding, version) = Self.aggregatedForm(request) else { return nil }
         let form = ";g=apidiscovery.k8s.io;v=\(version);as=APIGroupDiscoveryList"
         var bytes = MessageBytes.encode(message, Representation(encoding: encoding))
@@ -56,7 +56,7 @@ struct DiscoveryEndpoint: Sendable {
             + SHA512.hash(data: bytes).prefix(32).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
             .uppercased() + "\""
         let isKnown = request.headers.first("if-none-match") == tag
-        var response = APIResponse(
+        var response = ServerResponse(
             status: isKnown ? 304 : 200,
             contentType: encoding.rawValue + form,
             bytes: isKnown ? [] : bytes
@@ -67,7 +67,7 @@ struct DiscoveryEndpoint: Sendable {
         return response
     }
 
-    private static func aggregatedForm(_ request: APIRequest) -> (Representation.Encoding, String)? {
+    private static func aggregatedForm(_ request: ServerRequest) -> (Representation.Encoding, String)? {
         for range in MediaRange.list(request.headers.all("accept")) {
             guard range.parameters["as"] == "APIGroupDiscoveryList",
                 range.parameters["g"] == "apidiscovery.k8s.io",
@@ -82,12 +82,12 @@ struct DiscoveryEndpoint: Sendable {
         return nil
     }
 
-    private func versionResponse(_ request: APIRequest) -> APIResponse {
-        APIResponse(contentType: "application/json", bytes: JSONIndenter.indent(self.version.json.encoded))
+    private func versionResponse(_ request: ServerRequest) -> ServerResponse {
+        ServerResponse(contentType: "application/json", bytes: JSONIndenter.indent(self.version.json.encoded))
     }
 
-    private func paths(_ request: APIRequest) -> APIResponse {
+    private func paths(_ request: ServerRequest) -> ServerResponse {
         let json: JSONValue = ["paths": .array(self.documents.paths.map(JSONValue.string))]
-        return APIResponse(contentType: "application/json", bytes: JSONIndenter.indent(json.encoded))
+        return ServerResponse(contentType: "application/json", bytes: JSONIndenter.indent(json.encoded))
     }
 }

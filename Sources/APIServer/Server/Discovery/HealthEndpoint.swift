@@ -19,7 +19,7 @@ struct HealthEndpoint: Sendable {
         path.split(separator: "/").first.map { Self.roots.contains(String($0)) } ?? false
     }
 
-    func respond(_ request: APIRequest) async throws -> APIResponse? {
+    func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         let parts = request.info.path.split(separator: "/", maxSplits: 1)
         guard let first = parts.first, Self.roots.contains(String(first)) else { return nil }
         let checks = await self.checks(String(first))
@@ -50,8 +50,8 @@ struct HealthEndpoint: Sendable {
         return Self.answer(text + "\(first) check passed\n")
     }
 
-    private static func answer(_ text: String, status: Int = 200) -> APIResponse {
-        var response = APIResponse.text(text, status: status)
+    private static func answer(_ text: String, status: Int = 200) -> ServerResponse {
+        var response = ServerResponse.text(text, status: status)
         response.headers.append("x-content-type-options", "nosniff")
         return response
     }

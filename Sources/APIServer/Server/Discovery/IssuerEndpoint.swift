@@ -10,7 +10,7 @@ struct IssuerEndpoint: Sendable {
     /// The advertised JWKS URI.
     let keysURL: String
 
-    func respond(_ request: APIRequest) -> APIResponse? {
+    func respond(_ request: ServerRequest) -> ServerResponse? {
         guard let key = self.key, request.method == "GET" || request.method == "HEAD" else { return nil }
         switch request.info.path {
         case "/.well-known/openid-configuration":
@@ -21,9 +21,9 @@ struct IssuerEndpoint: Sendable {
                 "subject_types_supported": ["public"],
                 "id_token_signing_alg_values_supported": .array(key.algorithms.map(JSONValue.string)),
             ]
-            return APIResponse(contentType: "application/json", bytes: document.encoded)
+            return ServerResponse(contentType: "application/json", bytes: document.encoded)
         case Self.keysPath:
-            return APIResponse(contentType: "application/jwk-set+json", bytes: Array(key.jsonWebKeySet.utf8))
+            return ServerResponse(contentType: "application/jwk-set+json", bytes: Array(key.jsonWebKeySet.utf8))
         default:
             return nil
         }

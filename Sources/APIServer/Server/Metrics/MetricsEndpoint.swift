@@ -11,7 +11,7 @@ struct MetricsEndpoint: Sendable {
     let audit: AuditTrail?
     let files: ReloadedFiles
 
-    func respond(_ request: APIRequest) -> APIResponse? {
+    func respond(_ request: ServerRequest) -> ServerResponse? {
         guard request.info.path == "/metrics", request.method == "GET" || request.method == "HEAD" else { return nil }
         var writer = MetricsWriter()
         self.requests.write(to: &writer)
@@ -25,7 +25,7 @@ struct MetricsEndpoint: Sendable {
         if let audit = self.audit { Self.write(audit, to: &writer) }
         self.files.writeMetrics(to: &writer)
         Self.writeProcess(to: &writer)
-        var response = APIResponse.text(writer.text)
+        var response = ServerResponse.text(writer.text)
         response.headers.set("content-type", "text/plain; version=0.0.4; charset=utf-8")
         return response
     }

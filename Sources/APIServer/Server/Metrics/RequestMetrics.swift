@@ -17,7 +17,7 @@ final class RequestMetrics: Sendable {
         fileprivate var code = 0
         private var isDryRun = false
 
-        init(_ request: APIRequest, _ resources: ResourceRegistry) {
+        init(_ request: ServerRequest, _ resources: ResourceRegistry) {
             let info = request.info
             self.verb = RequestMetrics.verb(of: request)
             let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
@@ -70,14 +70,14 @@ final class RequestMetrics: Sendable {
     }
 
     /// A request begins to be answered. Returns what it is counted as to its end, whatever is served by then.
-    func begin(_ request: APIRequest) -> Labels {
+    func begin(_ request: ServerRequest) -> Labels {
         let labels = Labels(request, self.catalog.resources)
         self.change(request, labels, by: 1)
         return labels
     }
 
     /// Its answer is complete, or broken off.
-    func end(_ request: APIRequest, as labels: Labels, _ response: APIResponse, duration: Duration) {
+    func end(_ request: ServerRequest, as labels: Labels, _ response: ServerResponse, duration: Duration) {
         self.change(request, labels, by: -1)
         var labels = labels
         self.state.withLock { state in
@@ -93,7 +93,7 @@ final class RequestMetrics: Sendable {
         }
     }
 
-    private func change(_ request: APIRequest, _ labels: Labels, by difference: Int) {
+    private func change(_ request: ServerRequest, _ labels: Labels, by difference: Int) {
         let isLong = request.info.isLongRunning
         let isMutating = !["get", "list", "watch", "head", "options"].contains(request.info.verb)
         self.state.withLock { state in
@@ -141,7 +141,7 @@ final class RequestMetrics: Sendable {
     }
 
     /// The verb as Kubernetes' metrics name it: the method, but for reads and deletes of collections and connections.
-    private static func verb(of request: APIRequest) -> String {
+    private static func verb(of request: ServerRequest) -> String {
         let info = request.info
         guard info.isResourceRequest else {
             return ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"].contains(request.method)

@@ -46,7 +46,7 @@ final class OpenAPIEndpoint: Sendable {
         OpenAPIDocuments(resources: self.catalog.resources, version: self.version)
     }
 
-    func respond(_ request: APIRequest) async throws -> APIResponse? {
+    func respond(_ request: ServerRequest) async throws -> ServerResponse? {
         let path = request.info.path
         guard request.method == "GET" || request.method == "HEAD", path.hasPrefix("/openapi/") else { return nil }
         if path == "/openapi/v3" || path == "/openapi/v3/" {
@@ -70,8 +70,8 @@ final class OpenAPIEndpoint: Sendable {
         "/openapi/v3/\(name)?hash=\(document.tag)"
     }
 
-    private static func moved(to url: String) -> APIResponse {
-        var response = APIResponse(
+    private static func moved(to url: String) -> ServerResponse {
+        var response = ServerResponse(
             status: 301,
             contentType: "text/html; charset=utf-8",
             bytes: Array("<a href=\"\(url)\">Moved Permanently</a>.\n\n".utf8)
@@ -108,7 +108,7 @@ final class OpenAPIEndpoint: Sendable {
         return self.document(Self.key(name), of: .custom(documents.custom(name))) { documents.v3(name)?.encoded }
     }
 
-    private func v2(_ request: APIRequest) -> APIResponse? {
+    private func v2(_ request: ServerRequest) -> ServerResponse? {
         let accepted = MediaRange.list(request.headers.all("accept")).first { range in
             range.matches("application/json") || Self.v2Protobuf.contains(range.name)
         }
@@ -137,10 +137,10 @@ final class OpenAPIEndpoint: Sendable {
         SHA256.hash(data: bytes).map { ($0 < 16 ? "0" : "") + String($0, radix: 16, uppercase: true) }.joined()
     }
 
-    private func answer(_ document: Document, _ type: String, _ request: APIRequest) -> APIResponse {
+    private func answer(_ document: Document, _ type: String, _ request: ServerRequest) -> ServerResponse {
         let tag = "\"\(document.tag)\""
         let isKnown = request.headers.first("if-none-match") == tag
-        var response = APIResponse(
+        var response = ServerResponse(
             status: isKnown ? 304 : 200,
             contentType: type,
             bytes: isKnown ? [] : document.bytes

@@ -12,12 +12,12 @@ struct ApplyPatch: Sendable {
     /// Warnings from the request's field validation.
     let warnings: [String]
 
-    static func isMeant(by request: APIRequest) -> Bool {
+    static func isMeant(by request: ServerRequest) -> Bool {
         MediaRange(request.headers.first("content-type") ?? "")?.name == Self.type
     }
 
     /// Reads a request whose options were checked.
-    init(_ request: APIRequest) async throws {
+    init(_ request: ServerRequest) async throws {
         self.fieldManager = request.query["fieldManager"] ?? ""
         self.isForced = request.query.flag("force")
         let lines: [String]
@@ -35,7 +35,7 @@ struct ApplyPatch: Sendable {
                     + "\(self.config.kindName) into Go value of type map[string]interface {}"
             )
         }
-        switch WriteOptions.fieldValidation(request.query) {
+        switch WriteQuery.fieldValidation(request.query) {
         case .ignore: self.warnings = []
         case .warn: self.warnings = lines
         case .strict:

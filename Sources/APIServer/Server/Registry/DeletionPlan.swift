@@ -22,7 +22,7 @@ enum DeletionPlan {
         _ request: DeletionRequest,
         _ strategy: ResourceStrategy,
         now: Instant
-    ) -> ObjectStore.Change {
+    ) -> ResourceStorage.Change {
         if let namespace = object.as(CoreV1.Namespace.self) {
             return Self.change(namespace, finalizers: Self.finalizers(namespace.metadata, request, strategy), now: now)
         }
@@ -101,7 +101,8 @@ enum DeletionPlan {
     }
 
     /// A namespace goes when its content is gone, which the namespace controller tells by its finalizer.
-    private static func change(_ namespace: CoreV1.Namespace, finalizers: [String], now: Instant) -> ObjectStore.Change
+    private static func change(_ namespace: CoreV1.Namespace, finalizers: [String], now: Instant)
+        -> ResourceStorage.Change
     {
         var namespace = namespace
         if namespace.metadata.deletionTimestamp != nil {

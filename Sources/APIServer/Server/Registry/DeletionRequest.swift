@@ -15,7 +15,7 @@ struct DeletionRequest: Sendable {
 
     init() {}
 
-    init(_ request: APIRequest) async throws {
+    init(_ request: ServerRequest) async throws {
         let bytes = try await request.body()
         var options = MetaV1.DeleteOptions()
         if !bytes.isEmpty {
@@ -30,10 +30,10 @@ struct DeletionRequest: Sendable {
         self.preconditionUID = options.preconditions?.uid
         self.preconditionResourceVersion = options.preconditions?.resourceVersion
         let dryRun = options.dryRun + request.query.dryRun
-        self.isDryRun = WriteOptions.isDryRun(dryRun)
+        self.isDryRun = WriteQuery.isDryRun(dryRun)
         self.propagation = options.propagationPolicy.flatMap(PropagationPolicy.init(rawValue:))
-        let errors = self.propagationErrors(options.propagationPolicy) + WriteOptions.dryRunErrors(dryRun)
-        guard errors.isEmpty else { throw WriteOptions.invalid("DeleteOptions", errors) }
+        let errors = self.propagationErrors(options.propagationPolicy) + WriteQuery.dryRunErrors(dryRun)
+        guard errors.isEmpty else { throw WriteQuery.invalid("DeleteOptions", errors) }
     }
 
     /// Clients send the options as `meta.k8s.io/v1`, as `v1`, or in the version of the resource.

@@ -105,6 +105,6 @@ struct FieldTracking {
         guard let name = self.call.query["fieldManager"] else {
             return FieldManagerKey.name(userAgent: self.call.request.headers.first("user-agent") ?? "")
         }
-        return try WriteOptions.fieldManager(name, method: self.call.request.method)
+        return try WriteQuery.fieldManager(name, method: self.call.request.method)
     }
 }

@@ -55,7 +55,7 @@ enum JSONBody {
         let known = duplicates.json.filter { !unknown.contains($0) }
         let strictErrors =
             unknown.map { "unknown field \"\($0)\"" } + known.map { "duplicate field \"\($0)\"" }
-        switch WriteOptions.fieldValidation(query) {
+        switch WriteQuery.fieldValidation(query) {
         case .ignore: return RequestBody.Decoded(object: object, warnings: [])
         case .warn: return RequestBody.Decoded(object: object, warnings: duplicates.yaml + strictErrors)
         case .strict:

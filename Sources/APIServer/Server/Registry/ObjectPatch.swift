@@ -15,7 +15,7 @@ struct ObjectPatch: Sendable {
     private let duplicates: JSONBody.Duplicates
 
     /// - Parameter definition: the resource that is patched; nil where it is of a kind beside the resource.
-    init(_ request: APIRequest, of definition: ResourceDefinition? = nil) async throws {
+    init(_ request: ServerRequest, of definition: ResourceDefinition? = nil) async throws {
         self.type = MediaRange(request.headers.first("content-type") ?? "")?.name ?? ""
         self.definition = definition
         // How lists merge, only the schema of messages tells.

@@ -42,8 +42,8 @@ struct ObjectReader: Sendable {
     init(
         _ call: ResourceCall,
         _ selector: ObjectSelector,
-        _ objects: ObjectStore,
-        _ options: ListOptions? = nil
+        _ objects: ResourceStorage,
+        _ options: ListQuery? = nil
     ) {
         let keys = call.codec.keys
         // Tokens count from where the collection begins.

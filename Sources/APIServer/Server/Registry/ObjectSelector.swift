@@ -14,7 +14,7 @@ struct ObjectSelector: Sendable {
     }
 
     /// Reads the selectors of a request for a resource that need not be stored.
-    init(_ request: APIRequest, _ definition: ResourceDefinition, namespace: String, name: String) throws {
+    init(_ request: ServerRequest, _ definition: ResourceDefinition, namespace: String, name: String) throws {
         self.namespace = namespace
         do {
             self.labels = try request.query["labelSelector"].map { try LabelSelector($0) } ?? .everything

@@ -18,13 +18,13 @@ enum RequestBody {
     }
 
     /// The object of the body; one of `definition` unless the body names another kind that `schemas` knows.
-    static func decode(_ request: APIRequest, as kind: MessageSchema) async throws -> Decoded {
+    static func decode(_ request: ServerRequest, as kind: MessageSchema) async throws -> Decoded {
         let encoding = try Self.encoding(request)
         return try Self.decode(try await request.body(), encoding, as: kind, request.query)
     }
 
     /// The object of the body, of a resource's kind.
-    static func decode(_ request: APIRequest, of definition: ResourceDefinition) async throws -> Decoded {
+    static func decode(_ request: ServerRequest, of definition: ResourceDefinition) async throws -> Decoded {
         guard definition.custom != nil else { return try await Self.decode(request, as: definition.schema) }
         let encoding = try Self.encoding(request)
         guard encoding != .protobuf else {
@@ -44,7 +44,7 @@ enum RequestBody {
     }
 
     /// The encoding that `Content-Type` names; JSON where there is none.
-    static func encoding(_ request: APIRequest) throws -> Representation.Encoding {
+    static func encoding(_ request: ServerRequest) throws -> Representation.Encoding {
         guard let header = request.headers.first("content-type"), !header.isEmpty else { return .json }
         guard let range = MediaRange(header), let encoding = Representation.Encoding(rawValue: range.name) else {
             throw StatusError.unsupportedMediaType(accepted: Self.accepted)

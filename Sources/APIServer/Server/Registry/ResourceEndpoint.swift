@@ -5,7 +5,7 @@ struct ResourceEndpoint: Sendable {
     let service: ResourceService
     let subresources: SubresourceRouter
 
-    func respond(_ request: APIRequest) async throws -> APIResponse {
+    func respond(_ request: ServerRequest) async throws -> ServerResponse {
         if let response = try await self.subresources.respondToVirtual(request) { return response }
         let call = try self.service.resolve(request)
         guard call.subresource.isEmpty else { return try await self.subresources.respond(call) }
@@ -22,7 +22,7 @@ struct ResourceEndpoint: Sendable {
         guard !isAcross || verb == .list || verb == .watch else { throw StatusError.methodNotAllowed }
         let representation = try Negotiation.choose(for: call, hasMessage: call.definition.custom == nil)
         let encoder = self.service.encoder(call, representation)
-        try WriteOptions.check(call.request)
+        try WriteQuery.check(call.request)
         switch verb {
         case .get: return try await self.service.get(call, encoder)
         case .list: return try await self.service.list(call, encoder)

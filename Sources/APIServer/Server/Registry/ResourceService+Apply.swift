@@ -7,7 +7,7 @@ extension ResourceService {
     private static let applyAttemptsMax = 8
 
     /// PATCH of an object by server-side apply, which makes the object where there is none.
-    func apply(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func apply(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let patch = try await ApplyPatch(call.request)
         for attempt in 1... {
             do {

@@ -7,7 +7,7 @@ extension ResourceService {
     private static let generatedNamesMax = 8
 
     /// POST of an object.
-    func create(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func create(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         guard call.name.isEmpty else { throw StatusError.methodNotAllowed }
         let body = try await RequestBody.decode(call.request, of: call.definition)
         // An unknown field often explains a refusal, too.

@@ -11,7 +11,7 @@ extension ResourceService {
     ]
 
     /// DELETE of one object.
-    func delete(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func delete(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let request = try await DeletionRequest(call.request)
         if call.storedSchema == BatchV1.Job.schema, request.propagation == nil, request.orphansDependents == nil {
             call.request.notes.warn(
@@ -34,9 +34,9 @@ extension ResourceService {
         _ call: ResourceCall,
         _ request: DeletionRequest,
         isAdmitted: Bool = false
-    ) async throws -> ObjectStore.Updated {
+    ) async throws -> ResourceStorage.Updated {
         let strategy = call.codec.definition.strategy
-        var outcome: ObjectStore.Updated
+        var outcome: ResourceStorage.Updated
         do {
             outcome = try await self.objects(of: call)
                 .update(namespace: call.namespace, name: call.name, isDryRun: request.isDryRun) { object in
@@ -78,7 +78,7 @@ extension ResourceService {
         _ call: ResourceCall,
         _ request: DeletionRequest,
         isAdmitted: Bool
-    ) async throws -> ObjectStore.Updated {
+    ) async throws -> ResourceStorage.Updated {
         var object = Message(call.codec.definition.schema)
         object.objectMeta.namespace = call.namespace
         object.objectMeta.name = call.name
@@ -142,9 +142,9 @@ extension ResourceService {
     }
 
     /// DELETE of a collection: each object as if it were deleted alone; one that is gone meanwhile is no failure.
-    func deleteCollection(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func deleteCollection(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let request = try await DeletionRequest(call.request)
-        let options = try ListOptions(call.query)
+        let options = try ListQuery(call.query)
         var reader = ObjectReader(call, try ObjectSelector(call), self.objects(of: call), options)
         let page = try await reader.rest()
         var deleted: [Message] = []

@@ -4,7 +4,7 @@ internal import Wire
 extension ResourceService {
     /// PATCH of an object. A patch that names no resource version is applied to the newest state, however often that
     /// changes meanwhile.
-    func patch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func patch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         if ApplyPatch.isMeant(by: call.request) { return try await self.apply(call, encoder) }
         let patch = try await ObjectPatch(call.request, of: call.definition)
         var warnings: [String] = []

@@ -5,7 +5,7 @@ internal import Wire
 
 extension ResourceService {
     /// GET of one object.
-    func get(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func get(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         guard !call.query.flag("export") else {
             throw StatusError.badRequest("the export parameter, deprecated since v1.14, is no longer supported")
         }
@@ -22,7 +22,7 @@ extension ResourceService {
     /// Waits for no one: a revision that this store has not reached is answered with a timeout, as Kubernetes does.
     private func requireRevision(_ text: String?) async throws {
         guard let text, text != "0" else { return }
-        try await self.requireRevision(try ListOptions.revision(text))
+        try await self.requireRevision(try ListQuery.revision(text))
     }
 
     func requireRevision(_ revision: Int64) async throws {
@@ -43,8 +43,8 @@ extension ResourceService {
     }
 
     /// GET of a collection.
-    func list(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
-        let options = try ListOptions(call.query)
+    func list(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
+        let options = try ListQuery(call.query)
         var reader = ObjectReader(call, try ObjectSelector(call), self.objects(of: call), options)
         try await self.requireRevision(options.minimumRevision)
         let list = ListEncoder(encoder: encoder)

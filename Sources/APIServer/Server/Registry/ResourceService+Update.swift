@@ -4,7 +4,7 @@ internal import Wire
 
 extension ResourceService {
     /// PUT of an object.
-    func update(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func update(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let body = try await RequestBody.decode(call.request, of: call.definition)
         body.warnings.forEach(call.request.notes.warn)
         var sent = body.object
@@ -76,7 +76,8 @@ extension ResourceService {
         }
     }
 
-    private func settle(_ attempt: AdmissionAttributes, _ outcome: ObjectStore.Updated, _ call: ResourceCall) async {
+    private func settle(_ attempt: AdmissionAttributes, _ outcome: ResourceStorage.Updated, _ call: ResourceCall) async
+    {
         switch outcome {
         case .written: await self.admission.settle(attempt)
         case .unchanged: await self.admission.undo(attempt)
@@ -104,7 +105,7 @@ extension ResourceService {
         _ admission: AdmissionChain,
         isDryRun: Bool,
         _ attempt: inout AdmissionAttributes?
-    ) async throws -> ObjectStore.Change {
+    ) async throws -> ResourceStorage.Change {
         try Self.checkPreconditions(sent.objectMeta, old.objectMeta, call)
         var attributes = AdmissionAttributes(operation: .update, call: call, object: sent, old: old, isDryRun: isDryRun)
         self.prepareForUpdate(&attributes.object, from: old, in: call)

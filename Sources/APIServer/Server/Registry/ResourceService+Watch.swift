@@ -6,7 +6,7 @@ internal import Wire
 
 extension ResourceService {
     /// GET of a collection with `watch`.
-    func watch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> APIResponse {
+    func watch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let options = try self.watchOptions(call)
         guard encoder.representation.encoding != .yaml else {
             throw StatusError.notAcceptable(accepted: Negotiation.watchTypes)
@@ -15,7 +15,7 @@ extension ResourceService {
         var encoder = encoder
         encoder.representation.isPretty = false
         let session = WatchSession(
-            hub: self.hubs.hub(for: self.objects(of: call)),
+            watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),
             objects: self.objects(of: call),
             call: call,
             encoder: encoder,
@@ -23,17 +23,17 @@ extension ResourceService {
             options: options,
             clock: self.clock
         )
-        // The definition may have changed before the hub could be told.
+        // The definition may have changed before the cache could be told.
         if call.definition.custom != nil { self.endWatchesOfOldDefinitions() }
         let start: WatchSession.Start
         do {
             start = try await session.begin()
-        } catch is WatchHub.Ended {
+        } catch is WatchCache.Ended {
             let call = try self.resolve(call.request)
             return try await self.watch(call, self.encoder(call, encoder.representation))
         }
         let isBinary = encoder.representation.encoding == .protobuf
-        var response = APIResponse(
+        var response = ServerResponse(
             body: .stream(isBinary ? .binaryEvents : .textEvents) { stream in
                 var session = session
                 stream.cancel(after: options.timeout)
@@ -46,18 +46,18 @@ extension ResourceService {
 
     /// Watches of custom resources end with the definition that they began under.
     func endWatchesOfOldDefinitions() {
-        self.hubs.keep(custom: Set(self.resources.resources.compactMap(\.custom)))
+        self.watchCaches.keep(custom: Set(self.resources.resources.compactMap(\.custom)))
     }
 
-    private func watchOptions(_ call: ResourceCall) throws -> WatchOptions {
+    private func watchOptions(_ call: ResourceCall) throws -> WatchQuery {
         let query = call.query
         _ = try query.integer("limit")
         var seconds = try query.integer("timeoutSeconds") ?? 0
         // Watches without an end of their own are ended at different times, so that not all come back at once.
         if seconds <= 0 { seconds = self.randomWatchSeconds() }
-        try ListOptions.checkWatch(query)
-        if let text = query["resourceVersion"] { _ = try ListOptions.revision(text) }
-        return WatchOptions(
+        try ListQuery.checkWatch(query)
+        if let text = query["resourceVersion"] { _ = try ListQuery.revision(text) }
+        return WatchQuery(
             resourceVersion: query["resourceVersion"],
             allowsBookmarks: query.flag("allowWatchBookmarks"),
             sendsInitialEvents: query.optionalFlag("sendInitialEvents"),

@@ -9,7 +9,7 @@ internal import Wire
 /// resource table and the admission steps.
 final class ResourceService: Sendable {
     let stored: StoredObjects
-    let hubs: WatchHubs
+    let watchCaches: WatchCaches
     let admission: AdmissionChain
     /// The feature gates enabled beyond the defaults.
     let features: FeatureGates
@@ -19,7 +19,7 @@ final class ResourceService: Sendable {
 
     init(
         stored: StoredObjects,
-        hubs: WatchHubs,
+        watchCaches: WatchCaches,
         admission: AdmissionChain,
         features: FeatureGates,
         clock: any WallClock,
@@ -27,7 +27,7 @@ final class ResourceService: Sendable {
         logger: Logger
     ) {
         self.stored = stored
-        self.hubs = hubs
+        self.watchCaches = watchCaches
         self.admission = admission
         self.features = features
         self.clock = clock
@@ -39,7 +39,7 @@ final class ResourceService: Sendable {
     var store: any KeyValueStore { self.stored.store }
 
     /// Resolves a request's path to a resource.
-    func resolve(_ request: APIRequest) throws -> ResourceCall {
+    func resolve(_ request: ServerRequest) throws -> ResourceCall {
         let info = request.info
         let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
         guard let definition = self.resources.resource(name) else { throw StatusError.unknownPath }
@@ -63,7 +63,7 @@ final class ResourceService: Sendable {
         )
     }
 
-    func objects(of call: ResourceCall) -> ObjectStore {
+    func objects(of call: ResourceCall) -> ResourceStorage {
         self.stored.objects(call.codec)
     }
 

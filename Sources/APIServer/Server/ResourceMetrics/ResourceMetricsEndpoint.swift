@@ -15,7 +15,7 @@ struct ResourceMetricsEndpoint: Sendable {
         definition.group == MetricsV1beta1.NodeMetrics.schema.group
     }
 
-    func respond(_ request: APIRequest, _ definition: ResourceDefinition) async throws -> APIResponse {
+    func respond(_ request: ServerRequest, _ definition: ResourceDefinition) async throws -> ServerResponse {
         let info = request.info
         let isPlaced = !info.namespace.isEmpty
         guard info.subresource.isEmpty, definition.isNamespaced ? isPlaced || info.name.isEmpty : !isPlaced else {
@@ -30,7 +30,7 @@ struct ResourceMetricsEndpoint: Sendable {
         try Negotiation.check(representation.form, request, definition)
         let selector = try ObjectSelector(request, definition, namespace: info.namespace, name: info.name)
         let known = try await self.collector.known()
-        var response = APIResponse(body: .whole(ByteBuffer()))
+        var response = ServerResponse(body: .whole(ByteBuffer()))
         if !info.name.isEmpty {
             let object = try await definition.isNamespaced ? self.pod(info, known) : self.node(info.name, known)
             response.body = .whole(ByteBuffer(bytes: definition.encode(object, representation, now: self.clock.now())))

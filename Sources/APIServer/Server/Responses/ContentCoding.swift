@@ -8,7 +8,7 @@ enum ContentCoding {
     private static let bytesMin = 128 * 1024
 
     /// True if a response of this size, or of unknown size, is to be compressed.
-    static func compresses(_ request: APIRequest, bytes: Int = .max) -> Bool {
+    static func compresses(_ request: ServerRequest, bytes: Int = .max) -> Bool {
         bytes > Self.bytesMin && (request.info.isResourceRequest || Self.isDocument(request))
             && Self.accepts(request.headers)
     }
@@ -38,7 +38,7 @@ enum ContentCoding {
         headers.append("vary", "Accept-Encoding")
     }
 
-    private static func isDocument(_ request: APIRequest) -> Bool {
+    private static func isDocument(_ request: ServerRequest) -> Bool {
         ["/openapi/", "/api", "/apis"].contains(where: request.info.path.hasPrefix)
     }
 

@@ -15,7 +15,7 @@ enum Negotiation {
 
     /// The first of what the client accepts that can be given; nil when there is none.
     /// - Parameter hasMessage: whether the object itself can be given as protobuf.
-    static func choose(_ request: APIRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
+    static func choose(_ request: ServerRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
         let headers = request.headers.all("accept")
         let isPretty = Self.isPretty(request)
         guard headers.contains(where: { !$0.isEmpty }) else { return Representation(isPretty: isPretty) }
@@ -46,7 +46,7 @@ enum Negotiation {
     /// Holds the form that was chosen against what is asked for.
     /// - Throws: as Kubernetes answers: 400 where a table shall hold what none does, 406 where the metadata of one
     ///   object is wanted of a list, or a list of one object.
-    static func check(_ form: Representation.Form, _ request: APIRequest, _ definition: ResourceDefinition) throws {
+    static func check(_ form: Representation.Form, _ request: ServerRequest, _ definition: ResourceDefinition) throws {
         let isList = request.info.verb == "list"
         switch form {
         case .object: break
@@ -74,7 +74,7 @@ enum Negotiation {
     }
 
     /// The refusal by a path of Kubernetes' own kinds, which goes by media types first and then by parameters.
-    static func refusal(_ request: APIRequest) -> StatusError {
+    static func refusal(_ request: ServerRequest) -> StatusError {
         let names = MediaRange.list(request.headers.all("accept")).map(\.name)
         guard !names.contains(where: { RequestBody.accepted.contains($0) || $0 == "*/*" }) else {
             return .notAcceptable(accepted: RequestBody.accepted)
@@ -99,7 +99,7 @@ enum Negotiation {
     }
 
     /// Asked for, or the client is one that people look at.
-    private static func isPretty(_ request: APIRequest) -> Bool {
+    private static func isPretty(_ request: ServerRequest) -> Bool {
         if let asked = request.query["pretty"] { return GoSyntax.bool(asked) ?? false }
         let agent = request.headers.first("user-agent") ?? ""
         return agent.hasPrefix("curl") || agent.hasPrefix("Wget") || agent.hasPrefix("Mozilla/5.0")

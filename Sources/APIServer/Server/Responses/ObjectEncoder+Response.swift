@@ -3,18 +3,18 @@ internal import Transport
 
 extension ObjectEncoder {
     /// An answer with one object or list.
-    func response(_ bytes: [UInt8], status: Int = 200, warnings: [String] = []) -> APIResponse {
+    func response(_ bytes: [UInt8], status: Int = 200, warnings: [String] = []) -> ServerResponse {
         self.response(ByteBuffer(bytes: bytes), status: status, warnings: warnings)
     }
 
     /// An answer with one object or list.
-    func response(_ body: ByteBuffer, status: Int = 200, warnings: [String] = []) -> APIResponse {
+    func response(_ body: ByteBuffer, status: Int = 200, warnings: [String] = []) -> ServerResponse {
         self.response(.whole(body), status: status, warnings: warnings)
     }
 
     /// An answer with one object or list.
-    func response(_ body: APIResponse.Body, status: Int = 200, warnings: [String] = []) -> APIResponse {
-        var response = APIResponse(
+    func response(_ body: ServerResponse.Body, status: Int = 200, warnings: [String] = []) -> ServerResponse {
+        var response = ServerResponse(
             status: status,
             headers: ["content-type": self.representation.contentType(isStream: false)],
             body: body
@@ -24,7 +24,7 @@ extension ObjectEncoder {
     }
 }
 
-extension APIResponse {
+extension ServerResponse {
     /// Adds a `Warning` header (RFC 7234 §5.5), which kubectl shows to its user.
     mutating func addWarning(_ text: String) {
         let escaped = text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")

@@ -19,14 +19,14 @@ struct APIRouter: Sendable {
     let openAPI: OpenAPIEndpoint
     let metrics: MetricsEndpoint
 
-    func respond(_ request: APIRequest, peer: PeerIdentity) async -> APIResponse {
+    func respond(_ request: ServerRequest, peer: PeerIdentity) async -> ServerResponse {
         var response = await self.answer(request, peer)
         for warning in request.notes.warnings { response.addWarning(warning) }
         if !request.notes.auditID.isEmpty { response.headers.append("audit-id", request.notes.auditID) }
         return response
     }
 
-    private func answer(_ request: APIRequest, _ peer: PeerIdentity) async -> APIResponse {
+    private func answer(_ request: ServerRequest, _ peer: PeerIdentity) async -> ServerResponse {
         var request = request
         do {
             if !self.gate.isOpen, !HealthEndpoint.serves(request.info.path) { try await self.gate.pass() }
@@ -41,7 +41,7 @@ struct APIRouter: Sendable {
         }
     }
 
-    private func authenticate(_ request: APIRequest, _ peer: PeerIdentity) async throws -> User {
+    private func authenticate(_ request: ServerRequest, _ peer: PeerIdentity) async throws -> User {
         do {
             return try await self.authenticator.authenticate(request, peer: peer)
         } catch {
@@ -53,7 +53,7 @@ struct APIRouter: Sendable {
     /// Answers when there is room. A watch has its place until it has begun; what else goes on for long needs none. All
     /// others keep theirs in the response until it is sent, as Kubernetes' handlers do while they write: so the memory
     /// of answers that nobody reads is bounded, too.
-    private func respondInTurn(_ request: APIRequest) async throws -> APIResponse {
+    private func respondInTurn(_ request: ServerRequest) async throws -> ServerResponse {
         guard let flow = self.flow, !request.info.isLongRunning || request.info.verb == "watch" else {
             return try await self.respond(request)
         }
@@ -66,7 +66,7 @@ struct APIRouter: Sendable {
             response.add(refused.ticket)
             return response
         }
-        var response: APIResponse
+        var response: ServerResponse
         do {
             response = try await self.respond(request)
         } catch {
@@ -77,7 +77,7 @@ struct APIRouter: Sendable {
         return response
     }
 
-    private func respond(_ request: APIRequest) async throws -> APIResponse {
+    private func respond(_ request: ServerRequest) async throws -> ServerResponse {
         let question = AuthorizationRequest(request)
         let decision = try await self.authorizer.decide(question)
         if request.notes.audit != nil {
@@ -104,7 +104,7 @@ struct APIRouter: Sendable {
     }
 
     /// Below the paths of Kubernetes' own groups a `Status` says that nothing is there; elsewhere a text does.
-    private static func missing(_ info: RequestInfo) throws -> APIResponse {
+    private static func missing(_ info: RequestInfo) throws -> ServerResponse {
         let segments = info.path.parts(by: "/")
         let group = segments.dropFirst().first.map(String.init)
         let isOwn = segments.first == "apis" && ResourceRegistry.builtIn.groups.contains { $0.group == group }
@@ -113,7 +113,7 @@ struct APIRouter: Sendable {
     }
 }
 
-extension APIResponse {
+extension ServerResponse {
     /// Names the flow schema and the priority level that had a say.
     fileprivate mutating func add(_ ticket: FlowTicket?) {
         guard let ticket else { return }

@@ -61,11 +61,11 @@ struct HTTPAPIHandler: HTTPHandler {
         Self.urgentPaths.contains(where: request.head.path.hasPrefix) ? .high : nil
     }
 
-    private func request(_ request: HTTPServerRequest) -> APIRequest {
+    private func request(_ request: HTTPServerRequest) -> ServerRequest {
         let body = request.body
         let chosen = request.head.headers.first("audit-id").flatMap { $0.isEmpty ? nil : $0 }
         let notes = RequestNotes(auditID: chosen.map { String($0.prefix(Self.auditIDMax)) } ?? self.makeUID())
-        return APIRequest(
+        return ServerRequest(
             method: request.head.method,
             target: request.head.path,
             headers: request.head.headers,
@@ -80,10 +80,10 @@ struct HTTPAPIHandler: HTTPHandler {
     }
 
     private func answer(
-        _ apiRequest: APIRequest,
+        _ apiRequest: ServerRequest,
         _ request: HTTPServerRequest,
         _ response: HTTPResponseWriter
-    ) async -> APIResponse {
+    ) async -> ServerResponse {
         if !apiRequest.info.isLongRunning {
             do {
                 response.cancelHandler(after: try RequestDeadline.duration(of: apiRequest, limit: self.timeout))
@@ -95,14 +95,14 @@ struct HTTPAPIHandler: HTTPHandler {
     }
 
     /// The fields of an answer, with those that every answer has.
-    private func headers(of answer: APIResponse) -> HTTPHeaders {
+    private func headers(of answer: ServerResponse) -> HTTPHeaders {
         var headers = answer.headers
         if headers.first("cache-control") == nil { headers.append("cache-control", "no-cache, private") }
         headers.append("date", TimeText.httpDate(self.clock.now()))
         return headers
     }
 
-    private func send(_ answer: APIResponse, _ request: APIRequest, _ response: HTTPResponseWriter) async throws {
+    private func send(_ answer: ServerResponse, _ request: ServerRequest, _ response: HTTPResponseWriter) async throws {
         var answer = answer
         answer.headers = self.headers(of: answer)
         switch answer.body {
@@ -131,8 +131,8 @@ struct HTTPAPIHandler: HTTPHandler {
 
     private func send(
         _ pieces: any ResponsePieces,
-        _ answer: APIResponse,
-        _ request: APIRequest,
+        _ answer: ServerResponse,
+        _ request: ServerRequest,
         _ response: HTTPResponseWriter
     ) async throws {
         var (pieces, headers) = (pieces, answer.headers)

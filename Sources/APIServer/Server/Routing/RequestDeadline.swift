@@ -4,7 +4,7 @@ internal import KubernetesAPI
 /// The timeout of a request.
 enum RequestDeadline {
     /// The client's `timeout` parameter, capped at the server's limit; the limit if it is absent.
-    static func duration(of request: APIRequest, limit: Duration) throws -> Duration {
+    static func duration(of request: ServerRequest, limit: Duration) throws -> Duration {
         guard let text = request.query["timeout"] else { return limit }
         guard let nanoseconds = DurationText.decode(text) else {
             throw StatusError.badRequest(

@@ -5,14 +5,14 @@ internal import Wire
 
 /// Turns whatever went wrong into the `Status` that the client gets.
 enum StatusResponse {
-    static func make(_ error: any Error, for request: APIRequest) -> APIResponse {
+    static func make(_ error: any Error, for request: ServerRequest) -> ServerResponse {
         var failure = Self.status(of: error)
         if error is CancellationError, !["get", "list", "watch"].contains(request.info.verb) {
             failure = .timeout("request did not complete within requested timeout - context deadline exceeded")
         }
         // Whoever accepts nothing that there is gets JSON for people.
         let representation = Negotiation.choose(request, forms: []) ?? Representation(isPretty: true)
-        var response = APIResponse(
+        var response = ServerResponse(
             status: failure.code,
             contentType: representation.contentType(isStream: false),
             bytes: MessageBytes.encode(failure.status.underlying, representation)
@@ -25,16 +25,16 @@ enum StatusResponse {
     }
 
     /// There is too much to do. As in Kubernetes it is a text, and no `Status`.
-    static var tooManyRequests: APIResponse {
-        var response = APIResponse.text("Too many requests, please try again later.\n", status: 429)
+    static var tooManyRequests: ServerResponse {
+        var response = ServerResponse.text("Too many requests, please try again later.\n", status: 429)
         response.headers.append("retry-after", "1")
         response.headers.append("x-content-type-options", "nosniff")
         return response
     }
 
     /// Nothing is served at the path, nor below it. As in Kubernetes it is a text, and no `Status`.
-    static var noSuchPath: APIResponse {
-        var response = APIResponse.text("404 page not found\n", status: 404)
+    static var noSuchPath: ServerResponse {
+        var response = ServerResponse.text("404 page not found\n", status: 404)
         response.headers.append("x-content-type-options", "nosniff")
         return response
     }

@@ -13,7 +13,7 @@ struct WebSocketStream: ResponseStream {
 
     private let socket: WebSocketConnection
     private let response: HTTPResponseWriter
-    private let content: APIResponse.StreamContent
+    private let content: ServerResponse.StreamContent
     private let subprotocol: String
 
     /// Agrees on WebSocket and writes the stream until it ends or the client closes.
@@ -21,7 +21,7 @@ struct WebSocketStream: ResponseStream {
     static func answer(
         _ request: HTTPServerRequest,
         _ response: HTTPResponseWriter,
-        _ content: APIResponse.StreamContent,
+        _ content: ServerResponse.StreamContent,
         _ write: @escaping @Sendable (any ResponseStream) async throws -> Void
     ) async throws {
         var headers = request.head.headers
@@ -44,7 +44,7 @@ struct WebSocketStream: ResponseStream {
     }
 
     /// Events look the same whatever the subprotocol is; bytes need one that is known.
-    private static func choose(_ offered: [String], for content: APIResponse.StreamContent) throws -> String {
+    private static func choose(_ offered: [String], for content: ServerResponse.StreamContent) throws -> String {
         guard content == .bytes, !offered.isEmpty else { return offered.first ?? "" }
         guard let chosen = offered.first(where: Self.ofBytes.contains) else {
             let names = offered.joined(separator: " ")
@@ -84,9 +84,9 @@ struct WebSocketStream: ResponseStream {
     }
 }
 
-extension APIResponse {
+extension ServerResponse {
     /// The answer as its client wants it carried: a stream goes over WebSocket where that is asked for.
-    func carried(for request: APIRequest) -> APIResponse {
+    func carried(for request: ServerRequest) -> ServerResponse {
         guard case .stream(let content, let write) = self.body, WebSocketUpgrade.isAsked(request.headers) else {
             return self
         }

@@ -16,7 +16,7 @@ struct ComponentStatusEndpoint: Sendable {
     /// The health of scheduler and controllers, where they are in this process.
     let health: (@Sendable () -> [(name: String, failure: String?)])?
 
-    func respond(_ request: APIRequest, _ definition: ResourceDefinition) async throws -> APIResponse {
+    func respond(_ request: ServerRequest, _ definition: ResourceDefinition) async throws -> ServerResponse {
         guard let verb = Verb(rawValue: request.info.verb), definition.verbs.contains(verb),
             request.info.subresource.isEmpty
         else { throw StatusError.methodNotAllowed }
@@ -26,7 +26,7 @@ struct ComponentStatusEndpoint: Sendable {
         try Negotiation.check(representation.form, request, definition)
         request.notes.warn("v1 ComponentStatus is deprecated in v1.19+")
         let names = Self.ports.keys.sorted() + [Self.store]
-        var response = APIResponse(body: .whole(ByteBuffer()))
+        var response = ServerResponse(body: .whole(ByteBuffer()))
         if request.info.name.isEmpty {
             let writer = ListWriter(definition: definition, representation: representation, now: request.time)
             var items: [Message] = []

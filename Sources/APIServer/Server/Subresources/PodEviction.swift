@@ -14,7 +14,7 @@ struct PodEviction: Sendable {
     /// Answers with a `Status`. One that says of two budgets that they do not go together is no refusal of the
     /// request, as in Kubernetes, whose clients read the status.
     func evict(_ asked: PolicyV1.Eviction, _ call: ResourceCall) async throws -> MetaV1.Status {
-        let isDryRun = WriteOptions.isDryRun(
+        let isDryRun = WriteQuery.isDryRun(
             (asked.deleteOptions?.dryRun ?? []) + call.query.dryRun
         )
         let eviction = try await self.service.admitted(asked, call, isDryRun: isDryRun)

@@ -14,14 +14,14 @@ struct PodLogEndpoint: Sendable {
     let stored: StoredObjects
     let kubelets: KubeletConnections
 
-    func respond(_ call: ResourceCall) async throws -> APIResponse {
+    func respond(_ call: ResourceCall) async throws -> ServerResponse {
         try Self.check(call.query, call.name)
         guard let pod = try await self.stored.find(CoreV1.Pod.self, namespace: call.namespace, name: call.name) else {
             throw StatusError.notFound(call.groupResource, call.name)
         }
-        let container = try PodContainer.choose(of: pod, call.query["container"])
+        let container = try RequestedContainer.choose(of: pod, call.query["container"])
         // Nothing has run yet, so there is nothing to read.
-        guard !pod.spec.nodeName.isEmpty else { return APIResponse(status: 204, body: .whole(ByteBuffer())) }
+        guard !pod.spec.nodeName.isEmpty else { return ServerResponse(status: 204, body: .whole(ByteBuffer())) }
         guard let node = try await self.stored.find(CoreV1.Node.self, name: pod.spec.nodeName) else {
             throw StatusError.notFound(GroupResource(group: "", resource: "nodes"), pod.spec.nodeName)
         }
@@ -35,7 +35,7 @@ struct PodLogEndpoint: Sendable {
         if !query.isEmpty { path += "?" + query.joined(separator: "&") }
         let answer = try await self.open(client, path, node.metadata.name)
         guard answer.status == 200 else { throw try await Self.failure(answer) }
-        return APIResponse(
+        return ServerResponse(
             headers: ["content-type": "text/plain"],
             body: .stream(.bytes) { stream in
                 for try await chunk in answer.body { try await stream.write(chunk) }

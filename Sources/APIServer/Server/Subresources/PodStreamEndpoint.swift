@@ -15,7 +15,7 @@ struct PodStreamEndpoint: Sendable {
     let admission: AdmissionChain
     let kubelets: KubeletConnections
 
-    func respond(_ call: ResourceCall) async throws -> APIResponse {
+    func respond(_ call: ResourceCall) async throws -> ServerResponse {
         let options = try await ConnectionOptions.admitted(call, by: self.admission)
         guard let pod = try await self.stored.find(CoreV1.Pod.self, namespace: call.namespace, name: call.name) else {
             throw StatusError.notFound(call.groupResource, call.name)
@@ -28,7 +28,7 @@ struct PodStreamEndpoint: Sendable {
             throw StatusError.notFound(GroupResource(group: "", resource: "nodes"), pod.spec.nodeName)
         }
         let client = try self.kubelets.client(of: node, upgrades: true)
-        return APIResponse(
+        return ServerResponse(
             status: 101,
             body: .forwarded { request, response in
                 guard UpgradeProxy.upgrade(request.head.headers) != nil else {
@@ -59,7 +59,7 @@ struct PodStreamEndpoint: Sendable {
         let attach = options.as(CoreV1.PodAttachOptions.self)
         let exec = options.as(CoreV1.PodExecOptions.self)
         let asked = attach?.container ?? exec?.container ?? ""
-        let container = try PodContainer.choose(of: pod, asked.isEmpty ? nil : asked)
+        let container = try RequestedContainer.choose(of: pod, asked.isEmpty ? nil : asked)
         let flags = [
             ("input", attach?.stdin ?? exec?.stdin), ("output", attach?.stdout ?? exec?.stdout),
             ("error", attach?.stderr ?? exec?.stderr), ("tty", attach?.tty ?? exec?.tty),

@@ -22,7 +22,7 @@ struct ProxyEndpoint: Sendable {
         var kubeletName: String?
     }
 
-    func respond(_ call: ResourceCall) async throws -> APIResponse {
+    func respond(_ call: ResourceCall) async throws -> ServerResponse {
         guard Self.methods.contains(call.request.method) else { throw StatusError.methodNotAllowed }
         _ = try await ConnectionOptions.admitted(call, by: self.admission)
         guard let target = ProxyTarget(call.name) else {
@@ -34,7 +34,7 @@ struct ProxyEndpoint: Sendable {
         case "services": location = try await self.service(target, call)
         default: location = try await self.node(target, call)
         }
-        return APIResponse(
+        return ServerResponse(
             body: .forwarded { request, response in try await self.forward(request, response, to: location) }
         )
     }

@@ -7,7 +7,7 @@ struct ReviewEndpoint: Sendable {
     let tokens: TokenVerifiers
 
     /// The review with its status filled in; nil when the kind is no review.
-    func review(_ message: Message, _ request: APIRequest) async throws -> Message? {
+    func review(_ message: Message, _ request: ServerRequest) async throws -> Message? {
         switch message.schema {
         case AuthenticationV1.SelfSubjectReview.schema:
             return AuthenticationV1.SelfSubjectReview {

@@ -14,7 +14,7 @@ struct SubresourceRouter: Sendable {
 
     /// Resources that are not stored: reviews, bindings, the health of components, and what nodes and pods use. Nil
     /// when the request is for none of them.
-    func respondToVirtual(_ request: APIRequest) async throws -> APIResponse? {
+    func respondToVirtual(_ request: ServerRequest) async throws -> ServerResponse? {
         let info = request.info
         let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
         guard let definition = self.service.resources.resource(name), definition.storagePrefix == nil else {
@@ -28,7 +28,7 @@ struct SubresourceRouter: Sendable {
             throw StatusError.methodNotAllowed
         }
         let representation = try Self.representation(request, forms: [.partialMetadata])
-        try WriteOptions.check(request)
+        try WriteQuery.check(request)
         let pods = try self.service.internalCall(CoreV1.Pod.self, namespace: info.namespace, name: "")
         var call = pods
         call.request = request
@@ -42,7 +42,7 @@ struct SubresourceRouter: Sendable {
             .response(MessageBytes.encode(reviewed, representation), status: 201, warnings: body.warnings)
     }
 
-    func respond(_ call: ResourceCall) async throws -> APIResponse {
+    func respond(_ call: ResourceCall) async throws -> ServerResponse {
         if let warning = call.definition.custom?.warning { call.request.notes.warn(warning) }
         guard let subresource = call.definition.subresource(call.subresource) else {
             throw call.definition.custom == nil ? StatusError.unknownPath : .notFound(call.groupResource, call.name)
@@ -58,10 +58,10 @@ struct SubresourceRouter: Sendable {
         }
     }
 
-    private func respond(_ call: ResourceCall, _ verb: Verb) async throws -> APIResponse {
+    private func respond(_ call: ResourceCall, _ verb: Verb) async throws -> ServerResponse {
         let isCustomObject = call.definition.custom != nil && call.subresource != "scale"
         let representation = try Negotiation.choose(for: call, hasMessage: !isCustomObject)
-        try WriteOptions.check(call.request)
+        try WriteQuery.check(call.request)
         switch call.subresource {
         case "status", "finalize", "approval", "ephemeralcontainers", "resize":
             return try await self.part(call, verb, representation)
@@ -93,7 +93,7 @@ struct SubresourceRouter: Sendable {
         }
     }
 
-    private static func representation(_ request: APIRequest, forms: Negotiation.Forms) throws -> Representation {
+    private static func representation(_ request: ServerRequest, forms: Negotiation.Forms) throws -> Representation {
         guard let representation = Negotiation.choose(request, forms: forms) else {
             throw Negotiation.refusal(request)
         }
@@ -105,7 +105,7 @@ struct SubresourceRouter: Sendable {
         _ call: ResourceCall,
         _ verb: Verb,
         _ representation: Representation
-    ) async throws -> APIResponse {
+    ) async throws -> ServerResponse {
         let encoder = self.service.encoder(call, representation)
         switch verb {
         case .get: return try await self.service.get(call, encoder)
@@ -123,8 +123,8 @@ struct SubresourceRouter: Sendable {
     private static func created(
         _ representation: Representation,
         _ status: MetaV1.Status = Self.success
-    ) -> APIResponse {
-        APIResponse(
+    ) -> ServerResponse {
+        ServerResponse(
             status: 201,
             contentType: representation.contentType(isStream: false),
             bytes: MessageBytes.encode(status.underlying, representation)

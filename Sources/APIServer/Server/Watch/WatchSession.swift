@@ -20,20 +20,20 @@ struct WatchSession: Sendable {
 
     private static let bookmarkInterval = Duration.seconds(55)
 
-    let hub: WatchHub
-    let objects: ObjectStore
+    let watchCache: WatchCache
+    let objects: ResourceStorage
     let call: ResourceCall
     private(set) var encoder: ObjectEncoder
     let selector: ObjectSelector
-    let options: WatchOptions
+    let options: WatchQuery
     let clock: any WallClock
 
     private var encoding: Representation.Encoding { self.encoder.representation.encoding }
 
     /// Reads what the session starts from; throws what is then answered instead of a stream.
     func begin() async throws -> Start {
-        // The hub must follow the store before the state is read, or changes could fall between the two.
-        let known = try await self.hub.currentRevision()
+        // The cache must follow the store before the state is read, or changes could fall between the two.
+        let known = try await self.watchCache.currentRevision()
         let version = self.options.resourceVersion.flatMap { Int64($0) } ?? 0
         let wantsState = self.options.sendsInitialEvents ?? (version == 0)
         guard wantsState else {
@@ -55,9 +55,9 @@ struct WatchSession: Sendable {
             try await self.tell(start, stream)
             if start.marksInitialEnd { try await self.bookmark(start.cursor, stream, endsInitial: true) }
             try await self.follow(from: start.cursor, stream)
-        } catch is WatchHub.Ended {
+        } catch is WatchCache.Ended {
             // What was told until now is the whole answer.
-        } catch is WatchHub.Expired {
+        } catch is WatchCache.Expired {
             try await self.expire(start.cursor, stream)
         } catch let error as StoreError where error.code == .compacted {
             try await self.expire(start.cursor, stream)
@@ -80,7 +80,7 @@ struct WatchSession: Sendable {
         var bookmarked = self.clock.steady()
         let interest = WatchInterest(self.selector, of: self.call)
         while true {
-            let news = try await self.hub.next(after: cursor, interest, isForClient: true)
+            let news = try await self.watchCache.next(after: cursor, interest, isForClient: true)
             for event in news.events { try await self.tell(event, stream) }
             cursor = news.revision
             let now = self.clock.steady()
@@ -90,20 +90,20 @@ struct WatchSession: Sendable {
         }
     }
 
-    /// A session that starts before the hub's window reads the store itself until it meets the window.
+    /// A session that starts before the cache's window reads the store itself until it meets the window.
     private mutating func catchUp(from start: Int64, _ stream: any ResponseStream) async throws -> Int64 {
-        let target = try await self.hub.currentRevision()
+        let target = try await self.watchCache.currentRevision()
         do {
-            try self.hub.peek(after: start)
+            try self.watchCache.peek(after: start)
             return start
-        } catch is WatchHub.Expired {
+        } catch is WatchCache.Expired {
             let range = self.selector.range(in: self.call.codec.keys)
             let watch = try await self.objects.store.watch(start: range.start, end: range.end, from: start + 1)
             defer { watch.cancel() }
             watch.requestProgress()
             for try await batch in watch {
                 for change in batch.events {
-                    try await self.tell(HubEvent(change, codec: self.call.codec), stream)
+                    try await self.tell(WatchCacheEvent(change, codec: self.call.codec), stream)
                 }
                 if batch.revision >= target { return batch.revision }
             }
@@ -112,9 +112,9 @@ struct WatchSession: Sendable {
     }
 
     /// Tells an event as this watcher sees it: an object that begins to be selected is added, one that ends is deleted.
-    private mutating func tell(_ event: HubEvent, _ stream: any ResponseStream) async throws {
+    private mutating func tell(_ event: WatchCacheEvent, _ stream: any ResponseStream) async throws {
         guard let (type, isPrevious) = try self.transition(event) else { return }
-        let key = HubEvent.EncodingKey(
+        let key = WatchCacheEvent.EncodingKey(
             type: type,
             representation: self.encoder.representation,
             apiVersion: self.encoder.definition.apiVersion,
@@ -129,7 +129,7 @@ struct WatchSession: Sendable {
         try await self.write(frame, stream)
     }
 
-    private func transition(_ event: HubEvent) throws -> (type: WatchEventType, isPrevious: Bool)? {
+    private func transition(_ event: WatchCacheEvent) throws -> (type: WatchEventType, isPrevious: Bool)? {
         if !self.selector.namespace.isEmpty, self.call.codec.keys.isNamespaced {
             let prefix = self.call.codec.keys.range(namespace: self.selector.namespace).start
             guard event.key.starts(with: prefix) else { return nil }

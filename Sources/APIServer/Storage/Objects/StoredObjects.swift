@@ -40,9 +40,9 @@ struct StoredObjects: Sendable {
         return StorageCodec(self.resources.resource(of: stored) ?? definition)
     }
 
-    func objects(_ codec: StorageCodec) -> ObjectStore {
+    func objects(_ codec: StorageCodec) -> ResourceStorage {
         let isEvents = codec.definition.kind == "Event" && codec.definition.group.isEmpty
-        return ObjectStore(
+        return ResourceStorage(
             store: self.store(of: codec),
             codec: codec,
             leases: isEvents ? self.eventLeases : nil,
@@ -64,7 +64,7 @@ struct StoredObjects: Sendable {
     }
 
     /// The objects of a kind.
-    func of<T: TypedMessage>(_ type: T.Type) -> ObjectStore? {
+    func of<T: TypedMessage>(_ type: T.Type) -> ResourceStorage? {
         self.resources.resource(of: T.groupVersionKind).flatMap { self.codec(of: $0) }
             .map { self.objects($0) }
     }

@@ -5,7 +5,7 @@ struct EventWindow {
     /// The result of a watcher's read from a revision.
     enum Read {
         /// The changes after the cursor, and the revision up to which they are complete.
-        case events(ArraySlice<HubEvent>, revision: Int64)
+        case events(ArraySlice<WatchCacheEvent>, revision: Int64)
         /// Nothing is new.
         case upToDate
         /// The cursor has fallen out of the window.
@@ -24,7 +24,7 @@ struct EventWindow {
     }
 
     private let limits: Limits
-    private var events: [HubEvent] = []
+    private var events: [WatchCacheEvent] = []
     private var bytes = 0
     /// Every change after this revision is in the window.
     private(set) var floor: Int64
@@ -38,7 +38,7 @@ struct EventWindow {
     }
 
     /// Takes a batch in; all events of one revision come in the same one.
-    mutating func append(_ batch: [HubEvent], revision: Int64) {
+    mutating func append(_ batch: [WatchCacheEvent], revision: Int64) {
         let ready = max(0, self.events.count - self.limits.readyMax)
         self.events.append(contentsOf: batch)
         self.bytes += batch.reduce(0) { $0 + $1.storedBytes }

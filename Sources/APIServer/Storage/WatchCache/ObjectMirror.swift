@@ -5,8 +5,8 @@ internal import Wire
 
 /// All objects of a kind in memory, a moment behind the store: for rules that every request needs.
 final class ObjectMirror<T: TypedMessage>: Sendable {
-    private let objects: ObjectStore
-    private let follower: HubFollower
+    private let objects: ResourceStorage
+    private let follower: CacheFollower
     private struct State {
         /// By the key of their namespace, which ends with a slash, and then by their own.
         var places: [[UInt8]: [[UInt8]: T]] = [:]
@@ -29,9 +29,9 @@ final class ObjectMirror<T: TypedMessage>: Sendable {
     private let state = Mutex(State())
     private let filled = StartGate()
 
-    init(_ objects: ObjectStore, _ hubs: WatchHubs) {
+    init(_ objects: ResourceStorage, _ watchCaches: WatchCaches) {
         self.objects = objects
-        self.follower = HubFollower(objects, hubs)
+        self.follower = CacheFollower(objects, watchCaches)
     }
 
     /// Every object, as last seen.

@@ -37,7 +37,7 @@ struct NodeAuthorizer: Authorizer {
             default: break
             }
         }
-        return self.rules.contains { RoleRules.allows($0, request) } ? .allowed() : .noOpinion
+        return self.rules.contains { PolicyRules.allows($0, request) } ? .allowed() : .noOpinion
     }
 
     func rules(of user: User, namespace: String) async throws -> AuthorizationV1.SubjectRulesReviewStatus {

@@ -46,14 +46,14 @@ final class NodePods: Sendable {
     }
 
     private let byNode: FieldIndex
-    private let follower: HubFollower
+    private let follower: CacheFollower
     private let index = Mutex(Index())
 
     /// Nil when pods are not served.
-    init?(_ stored: StoredObjects, _ hubs: WatchHubs) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches) {
         guard let objects = stored.of(CoreV1.Pod.self), let index = objects.index else { return nil }
         self.byNode = index
-        self.follower = HubFollower(objects, hubs)
+        self.follower = CacheFollower(objects, watchCaches)
     }
 
     /// Follows the store until the task is cancelled.

@@ -9,15 +9,15 @@ struct RoleAuthorizer: Authorizer {
     let roleBindings: ObjectMirror<RBACV1.RoleBinding>
 
     /// Nil when the kinds of RBAC are not served.
-    init?(_ stored: StoredObjects, _ hubs: WatchHubs) {
+    init?(_ stored: StoredObjects, _ watchCaches: WatchCaches) {
         guard let clusterRoles = stored.of(RBACV1.ClusterRole.self), let roles = stored.of(RBACV1.Role.self),
             let clusterRoleBindings = stored.of(RBACV1.ClusterRoleBinding.self),
             let roleBindings = stored.of(RBACV1.RoleBinding.self)
         else { return nil }
-        self.clusterRoles = ObjectMirror(clusterRoles, hubs)
-        self.roles = ObjectMirror(roles, hubs)
-        self.clusterRoleBindings = ObjectMirror(clusterRoleBindings, hubs)
-        self.roleBindings = ObjectMirror(roleBindings, hubs)
+        self.clusterRoles = ObjectMirror(clusterRoles, watchCaches)
+        self.roles = ObjectMirror(roles, watchCaches)
+        self.clusterRoleBindings = ObjectMirror(clusterRoleBindings, watchCaches)
+        self.roleBindings = ObjectMirror(roleBindings, watchCaches)
     }
 
     /// Keeps up with the roles and bindings until the task is cancelled.
@@ -46,7 +46,7 @@ struct RoleAuthorizer: Authorizer {
 
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         for binding in self.clusterRoleBindings.all(in: "") where Self.binds(binding.subjects, "", request.user) {
-            guard self.rules(of: binding.roleRef, "").contains(where: { RoleRules.allows($0, request) }) else {
+            guard self.rules(of: binding.roleRef, "").contains(where: { PolicyRules.allows($0, request) }) else {
                 continue
             }
             return .allowed(
@@ -59,7 +59,7 @@ struct RoleAuthorizer: Authorizer {
         for binding in self.roleBindings.all(in: namespace) where Self.binds(binding.subjects, namespace, request.user)
         {
             let rules = self.rules(of: binding.roleRef, namespace)
-            guard rules.contains(where: { RoleRules.allows($0, request) }) else { continue }
+            guard rules.contains(where: { PolicyRules.allows($0, request) }) else { continue }
             return .allowed(
                 "RBAC: allowed by RoleBinding \"\(binding.metadata.name)/\(namespace)\" of \(binding.roleRef.kind) "
                     + "\"\(binding.roleRef.name)\" to \(Self.describe(binding.subjects, namespace, request.user))"

@@ -1,19 +1,19 @@
 internal import Glibc
 
 /// A command's output destination.
-package protocol Terminal: Sendable {
+package protocol OutputStreams: Sendable {
     /// Writes bytes as they are, of whatever encoding.
     func write(_ bytes: [UInt8])
     func writeError(_ bytes: [UInt8])
 }
 
-extension Terminal {
+extension OutputStreams {
     package func write(_ text: String) { self.write(Array(text.utf8)) }
     package func writeError(_ text: String) { self.writeError(Array(text.utf8)) }
 }
 
 /// Standard output and standard error.
-package struct StandardTerminal: Terminal {
+package struct StandardTerminal: OutputStreams {
     /// The exit status that a shell reports for a program killed by SIGPIPE, as kubectl is.
     private static let brokenPipe = 128 + SIGPIPE
 

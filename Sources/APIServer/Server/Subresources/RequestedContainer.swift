@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// Decides which container of a pod a request means.
-enum PodContainer {
+enum RequestedContainer {
     /// The container that is meant: the named one, the one that the pod declares as default, or the only one.
     static func choose(of pod: CoreV1.Pod, _ asked: String?) throws -> String {
         let all = pod.spec.containers.map(\.name)

@@ -4,9 +4,9 @@ internal import Synchronization
 
 /// Follows one resource in the store, once for all who watch it.
 ///
-/// A watcher is a cursor in the hub's window of recent events: it costs nothing while it is idle, and one that reads
+/// A watcher is a cursor in the cache's window of recent events: it costs nothing while it is idle, and one that reads
 /// too slowly falls out of the window and is told so; it never holds up another.
-final class WatchHub: Sendable {
+final class WatchCache: Sendable {
     /// The cursor is older than what the window holds.
     struct Expired: Error {
         var oldest: Int64
@@ -69,7 +69,7 @@ final class WatchHub: Sendable {
 
     /// Adds changes to the window and wakes those whom they concern; of progress alone all are told.
     private func take(_ batch: StoreWatchBatch) {
-        let events = batch.events.map { HubEvent($0, codec: self.codec) }
+        let events = batch.events.map { WatchCacheEvent($0, codec: self.codec) }
         let fields = self.state.withLock { $0.waiters.fields }
         var concerned: Set<WatchInterest>? = events.isEmpty ? nil : []
         for event in events {
@@ -106,7 +106,7 @@ final class WatchHub: Sendable {
         self.state.withLock { $0.watch }?.requestProgress()
     }
 
-    /// The revision up to which the window is complete; waits until the hub follows the store.
+    /// The revision up to which the window is complete; waits until the cache follows the store.
     /// - Throws: `Ended` where it follows it no more.
     func currentRevision() async throws -> Int64 {
         while true {
@@ -143,7 +143,7 @@ final class WatchHub: Sendable {
         after cursor: Int64,
         _ interest: WatchInterest = .everything,
         isForClient: Bool = false
-    ) async throws -> (events: ArraySlice<HubEvent>, revision: Int64) {
+    ) async throws -> (events: ArraySlice<WatchCacheEvent>, revision: Int64) {
         var cursor = cursor
         while true {
             try Task.checkCancellation()

@@ -5,7 +5,7 @@ internal import Synchronization
 internal import Wire
 
 /// One change of one object, shared by all who watch it: decoded at most once, encoded once per form.
-final class HubEvent: Sendable {
+final class WatchCacheEvent: Sendable {
     /// The cache key of an event's encoding.
     struct EncodingKey: Hashable {
         var type: WatchEventType

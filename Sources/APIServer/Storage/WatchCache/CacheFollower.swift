@@ -3,13 +3,13 @@ internal import Store
 internal import Wire
 
 /// Keeps something up with all objects of a kind, a moment behind the store.
-struct HubFollower: Sendable {
-    private let objects: ObjectStore
-    private let hub: WatchHub
+struct CacheFollower: Sendable {
+    private let objects: ResourceStorage
+    private let watchCache: WatchCache
 
-    init(_ objects: ObjectStore, _ hubs: WatchHubs) {
+    init(_ objects: ResourceStorage, _ watchCaches: WatchCaches) {
         self.objects = objects
-        self.hub = hubs.hub(for: objects)
+        self.watchCache = watchCaches.watchCache(for: objects)
     }
 
     /// Follows the store until the task is cancelled.
@@ -34,7 +34,7 @@ struct HubFollower: Sendable {
         reset: ([[UInt8]: Message]) -> Void,
         change: ([UInt8], Message?) -> Void
     ) async throws {
-        _ = try await self.hub.currentRevision()
+        _ = try await self.watchCache.currentRevision()
         let range = self.objects.codec.keys.range(namespace: nil)
         let page = try await self.objects.store.list(start: range.start, end: range.end, limit: 0, revision: 0)
         var fresh: [[UInt8]: Message] = [:]
@@ -42,7 +42,7 @@ struct HubFollower: Sendable {
         reset(fresh)
         var cursor = page.revision
         while true {
-            let news = try await self.hub.next(after: cursor)
+            let news = try await self.watchCache.next(after: cursor)
             for event in news.events { change(event.key, try event.current()) }
             cursor = news.revision
         }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
 /// The objects a pod refers to, as far as they exist.
-struct PodReferences: Hashable, Sendable {
+struct ReferencedObjects: Hashable, Sendable {
     /// Names of config maps and secrets of the pod's namespace.
     struct Names: Hashable, Sendable {
         var configMaps: Set<String> = []

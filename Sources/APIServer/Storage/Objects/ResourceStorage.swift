@@ -3,7 +3,7 @@ internal import Store
 internal import Wire
 
 /// Objects of one resource in the store, with Kubernetes' meaning of conflicts.
-struct ObjectStore: Sendable {
+struct ResourceStorage: Sendable {
     /// The change to apply to an object.
     enum Change {
         case write(Message)

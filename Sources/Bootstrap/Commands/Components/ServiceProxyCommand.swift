@@ -3,7 +3,7 @@ internal import Core
 internal import Proxy
 
 /// `martlet proxy`.
-struct ProxyCommand: AsyncParsableCommand {
+struct ServiceProxyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(commandName: "proxy", abstract: "Run the service proxy alone.")
 
     @OptionGroup var clientFlags: ClientFlags

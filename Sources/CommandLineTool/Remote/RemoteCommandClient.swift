@@ -6,7 +6,7 @@ internal import Transport
 internal import UnixSignals
 
 /// A command in a container, or a client attached to one: bytes in and out until it ends.
-struct RemoteCommand: Sendable {
+struct RemoteCommandClient: Sendable {
     typealias Sink = @Sendable (ByteBuffer) async throws -> Void
 
     private static let subprotocols = [ChannelProtocol(version: 5).name, ChannelProtocol(version: 4).name]
@@ -18,7 +18,7 @@ struct RemoteCommand: Sendable {
     var error: Sink?
     /// The terminal's size, told one after the other at the beginning; what it becomes later follows. Empty: no
     /// terminal that is looked at.
-    var sizes: [Linux.Terminal.Size] = []
+    var sizes: [Terminal.Size] = []
 
     /// Runs it to its end.
     ///
@@ -68,13 +68,13 @@ struct RemoteCommand: Sendable {
         let changes = await UnixSignalsSequence(trapping: .sigwinch)
         for size in self.sizes { await Self.tell(size, socket, channels) }
         for await _ in changes {
-            guard let size = Linux.Terminal.size(of: LocalStreams.output) else { return }
+            guard let size = Terminal.size(of: LocalStreams.output) else { return }
             await Self.tell(size, socket, channels)
         }
     }
 
     private static func tell(
-        _ size: Linux.Terminal.Size,
+        _ size: Terminal.Size,
         _ socket: WebSocketConnection,
         _ channels: ChannelProtocol
     ) async {

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// Reads the credentials of registries from a pull secret. Pure.
-enum RegistryCredentials {
+enum PullSecret {
     /// Those for the registry of an image, from a secret in either of Docker's formats.
     static func find(in data: [String: [UInt8]], for image: String) -> [CRI.AuthConfig] {
         let auths: JSONObject?

@@ -2,8 +2,8 @@ internal import KubernetesAPI
 internal import Wire
 
 /// The next change that means something to the server's own rules, after a revision of the store.
-struct HubChange: Sendable {
-    let hub: WatchHub
+struct CacheChange: Sendable {
+    let watchCache: WatchCache
     let interest: WatchInterest
     let cursor: Int64
 
@@ -11,13 +11,13 @@ struct HubChange: Sendable {
     /// cancelled.
     func wait() async {
         var cursor = self.cursor
-        while let news = try? await self.hub.next(after: cursor, self.interest) {
+        while let news = try? await self.watchCache.next(after: cursor, self.interest) {
             guard !news.events.contains(where: self.concerns) else { return }
             cursor = news.revision
         }
     }
 
-    private func concerns(_ event: HubEvent) -> Bool {
+    private func concerns(_ event: WatchCacheEvent) -> Bool {
         if case .key(let key) = self.interest, event.key != key { return false }
         guard let object = try? event.current(), let old = try? event.previous() else { return true }
         return Self.withoutStatus(object) != Self.withoutStatus(old)

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Wire
 
 /// A client's options for a watch.
-struct WatchOptions: Sendable {
+struct EtcdWatchOptions: Sendable {
     let wantsPuts: Bool
     let wantsDeletes: Bool
     let wantsPrevious: Bool

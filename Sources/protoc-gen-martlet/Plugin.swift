@@ -6,7 +6,7 @@ internal import Foundation
 /// protoc hands the request to the plugin's standard input and takes the answer from its standard output
 /// (google/protobuf/compiler/plugin.proto).
 @main
-struct Program {
+struct Plugin {
     static func main() throws {
         let input = FileHandle.standardInput.readDataToEndOfFile()
         let model = try SchemaModel(request: [UInt8](input))

@@ -2,7 +2,7 @@ internal import NIOPosix
 
 /// Runs what blocks (files, mounts) on threads of its own: more than processors, since one that waits for a disk or
 /// another machine must not hold up the others.
-enum BlockingWork {
+enum FileThreads {
     private static let threads: NIOThreadPool = {
         let threads = NIOThreadPool(numberOfThreads: 8)
         threads.start()

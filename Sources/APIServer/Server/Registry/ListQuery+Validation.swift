@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-extension ListOptions {
+extension ListQuery {
     /// Refuses options of a list that exclude each other.
     static func check(_ query: QueryParameters) throws {
         var errors: [FieldError] = []

@@ -2,7 +2,7 @@ internal import NIOCore
 internal import Transport
 
 /// The answer to a request, apart from how it goes out.
-struct APIResponse: Sendable {
+struct ServerResponse: Sendable {
     enum Body: Sendable {
         case whole(ByteBuffer)
         /// Too large to be in memory at once, but of an end that is known when it begins.
@@ -40,8 +40,8 @@ struct APIResponse: Sendable {
         self.init(status: status, headers: ["content-type": contentType], body: .whole(ByteBuffer(bytes: bytes)))
     }
 
-    static func text(_ text: String, status: Int = 200) -> APIResponse {
-        APIResponse(status: status, contentType: "text/plain; charset=utf-8", bytes: Array(text.utf8))
+    static func text(_ text: String, status: Int = 200) -> ServerResponse {
+        ServerResponse(status: status, contentType: "text/plain; charset=utf-8", bytes: Array(text.utf8))
     }
 }
 

@@ -2,7 +2,7 @@ internal import Glibc
 internal import Linux
 
 /// A log file that is read from some place on. Blocking.
-final class LogFile: Sendable {
+final class ContainerLogFile: Sendable {
     let path: String
     private let file: Descriptor
     private static let chunkBytes = 64 << 10

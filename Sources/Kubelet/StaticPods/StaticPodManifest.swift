@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// Reads the manifest of a static pod. Pure.
-enum Manifest {
+enum StaticPodManifest {
     /// The pod as it runs on a node.
     /// - Throws: `OperationError` that says what is wrong with the text.
     static func pod(_ bytes: [UInt8], path: String, nodeName: String, now: Instant) throws(OperationError) -> CoreV1.Pod

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Store
 internal import Wire
 
-extension HubEvent {
+extension WatchCacheEvent {
     /// All that somebody may be interested in to whom the change matters; nil where that cannot be told.
     /// - Parameter fields: those that somebody is interested in.
     func interests(fields: Set<String>) -> [WatchInterest]? {

@@ -3,7 +3,7 @@ internal import Transport
 internal import Wire
 
 /// Reads the options that all writes share.
-enum WriteOptions {
+enum WriteQuery {
     /// The `fieldValidation` mode for unknown and duplicate fields in a body.
     enum FieldValidation: String, CaseIterable {
         case ignore = "Ignore"
@@ -15,7 +15,7 @@ enum WriteOptions {
 
     /// Refuses a create, update or patch whose query has options that there are not.
     /// - Throws: `Invalid` naming the method's options.
-    static func check(_ request: APIRequest) throws {
+    static func check(_ request: ServerRequest) throws {
         guard let kind = Self.kinds[request.method] else { return }
         let query = request.query
         var errors: [FieldError] = []
@@ -29,7 +29,7 @@ enum WriteOptions {
         guard errors.isEmpty else { throw Self.invalid(kind, errors) }
     }
 
-    private static func patchErrors(_ request: APIRequest) -> [FieldError] {
+    private static func patchErrors(_ request: ServerRequest) -> [FieldError] {
         guard MediaRange(request.headers.first("content-type") ?? "")?.name != "application/apply-patch+yaml" else {
             guard request.query["fieldManager"] == nil else { return [] }
             return [.required("fieldManager", "is required for apply patch")]

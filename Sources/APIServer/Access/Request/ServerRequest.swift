@@ -3,7 +3,7 @@ internal import NIOCore
 internal import Transport
 
 /// A request on its way through the server, apart from how it came.
-struct APIRequest: Sendable {
+struct ServerRequest: Sendable {
     var method: String
     /// Path and query as sent.
     var target: String

@@ -1,7 +1,7 @@
 internal import Wire
 
 /// Validation of Services. The server checks whether an IP or node port is free.
-enum ServiceRules {
+enum ServiceSpecRules {
     private static let types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]
 
     static func register(_ table: inout ValidationRules.Registration) {

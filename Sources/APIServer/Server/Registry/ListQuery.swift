@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Store
 
 /// The paging and consistency that a list asks for.
-struct ListOptions {
+struct ListQuery {
     /// The values of `resourceVersionMatch`.
     enum Match: String {
         case exact = "Exact"

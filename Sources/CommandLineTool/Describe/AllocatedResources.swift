@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 
 /// The resources requested by a node's pods, compared with the node's own.
-struct NodeUsage {
+struct AllocatedResources {
     /// Requests, or limits.
     private typealias Amounts = (CoreV1.ResourceRequirements) -> [String: Resource.Quantity]
 

@@ -1,5 +1,5 @@
 /// The options of a watch, from its query.
-struct WatchOptions: Sendable {
+struct WatchQuery: Sendable {
     /// Nil or "0": from the present state; else only what comes after it.
     var resourceVersion: String?
     var allowsBookmarks: Bool

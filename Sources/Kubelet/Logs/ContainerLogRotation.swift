@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import Linux
 
 /// The files of rotated logs: `0.log` is written, `0.log.20261121-093000` was set aside. Blocking.
-enum LogRotation {
+enum ContainerLogRotation {
     /// The current log files that are larger than `limit`.
     static func largeFiles(below root: String, limit: Int64) -> Set<String> {
         var large: Set<String> = []

@@ -1,0 +1,77 @@
+internal import KubernetesAPI
+internal import Logging
+internal import Store
+internal import Synchronization
+
+/// The caches of all resources that are or were watched.
+final class WatchCaches: Sendable {
+    /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks.
+    private static let progressInterval = Duration.seconds(20)
+    private static let pauseAfterFailure = Duration.milliseconds(200)
+
+    private struct CacheKey: Hashable {
+        var prefix: String
+        /// A custom resource is followed in each version for itself, and anew when its definition changes.
+        var custom: CustomKind?
+    }
+
+    private let store: any KeyValueStore
+    private let logger: Logger
+    private let watchCaches = Mutex<[CacheKey: WatchCache]>([:])
+    private let started: AsyncStream<WatchCache>
+    private let starter: AsyncStream<WatchCache>.Continuation
+
+    init(store: any KeyValueStore, logger: Logger) {
+        self.store = store
+        self.logger = logger
+        (self.started, self.starter) = AsyncStream.makeStream()
+    }
+
+    /// The cache of a resource; it begins to follow the store when it is first asked for.
+    func watchCache(for objects: ResourceStorage) -> WatchCache {
+        let codec = objects.codec
+        let key = CacheKey(prefix: codec.keys.prefix, custom: codec.definition.custom)
+        let isConverted = codec.definition.custom?.converter != nil
+        let (watchCache, isNew) = self.watchCaches.withLock { watchCaches in
+            if let watchCache = watchCaches[key] { return (watchCache, false) }
+            let watchCache = WatchCache(store: isConverted ? objects.store : self.store, codec: codec)
+            watchCaches[key] = watchCache
+            return (watchCache, true)
+        }
+        if isNew { self.starter.yield(watchCache) }
+        return watchCache
+    }
+
+    /// Ends the watches of custom resources whose definitions are gone or say something else by now.
+    func keep(custom kinds: Set<CustomKind>) {
+        let over = self.watchCaches.withLock { watchCaches in
+            let over = watchCaches.filter { watchCache in watchCache.key.custom.map { !kinds.contains($0) } ?? false }
+            for key in over.keys { watchCaches[key] = nil }
+            return over.values
+        }
+        for watchCache in over { watchCache.end() }
+    }
+
+    /// Ends the watches of clients.
+    func endClients() {
+        for watchCache in self.watchCaches.withLock({ Array($0.values) }) { watchCache.endClients() }
+    }
+
+    /// Runs the caches until the task is cancelled.
+    func run() async {
+        let clock = ContinuousClock()
+        await withDiscardingTaskGroup { group in
+            group.addTask {
+                while (try? await clock.sleep(for: Self.progressInterval)) != nil {
+                    for watchCache in self.watchCaches.withLock({ Array($0.values) }) { watchCache.requestProgress() }
+                }
+            }
+            for await watchCache in self.started {
+                group.addTask {
+                    await watchCache.run(logger: self.logger) { try await clock.sleep(for: Self.pauseAfterFailure) }
+                }
+            }
+            group.cancelAll()
+        }
+    }
+}
