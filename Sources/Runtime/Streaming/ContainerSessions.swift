@@ -222,3 +222,63 @@ struct ContainerSessions: Sendable {
         }
     }
 }
+
+extension ContainerSessions {
+    /// Takes apart what a shim sends to those who are attached.
+    struct AttachFrames {
+        private static let headBytes = 5
+
+        private var pending = ByteBuffer()
+
+        /// The whole frames that there are now, each with the number of its stream.
+        mutating func receive(_ bytes: ByteBuffer) -> [(stream: UInt8, ByteBuffer)] {
+            self.pending.writeImmutableBuffer(bytes)
+            var frames: [(stream: UInt8, ByteBuffer)] = []
+            while let frame = self.next() { frames.append(frame) }
+            self.pending.discardReadBytes()
+            return frames
+        }
+
+        private mutating func next() -> (stream: UInt8, ByteBuffer)? {
+            let start = self.pending.readerIndex
+            guard let stream: UInt8 = self.pending.getInteger(at: start),
+                let length: UInt32 = self.pending.getInteger(at: start + 1),
+                let output = self.pending.getSlice(at: start + Self.headBytes, length: Int(length))
+            else { return nil }
+            self.pending.moveReaderIndex(forwardBy: Self.headBytes + Int(length))
+            return (stream, output)
+        }
+    }
+}
+
+extension ContainerSessions {
+    /// A terminal's size as clients send it.
+    struct TerminalSize: Codable, Hashable, Sendable {
+        /// Bytes of one document.
+        private static let bytesMax = 4096
+
+        var width: UInt16
+        var height: UInt16
+
+        private enum CodingKeys: String, CodingKey {
+            case width = "Width"
+            case height = "Height"
+        }
+
+        /// Calls back for each size that comes. What is none is passed over.
+        static func forEach(in pipe: BytePipe, _ body: @Sendable (TerminalSize) async -> Void) async {
+            var text: [UInt8] = []
+            while let bytes = await pipe.next() {
+                for byte in bytes.readableBytesView {
+                    text.append(byte)
+                    guard byte == UInt8(ascii: "}") else { continue }
+                    if let size = try? JSONFile.decode(TerminalSize.self, from: text, "terminal size") {
+                        await body(size)
+                    }
+                    text = []
+                }
+                if text.count > Self.bytesMax { text = [] }
+            }
+        }
+    }
+}

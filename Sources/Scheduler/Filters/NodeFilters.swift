@@ -1,3 +1,6 @@
+internal import KubernetesAPI
+internal import Wire
+
 /// All filters, made for one pod.
 struct NodeFilters: Sendable {
     private static let all: [any Filter.Type] = [
@@ -45,5 +48,44 @@ struct NodeFilters: Sendable {
             if let rejection = filter.rejection(of: node) { return (rejection, type(of: filter).name) }
         }
         return nil
+    }
+}
+
+extension NodeFilters {
+    /// Nodes other than the one that the pod names.
+    struct NodeName: Filter {
+        static let name = "NodeName"
+        private let wanted: String
+
+        init?(_ pod: ScheduledPod, _ cluster: ClusterState) {
+            self.wanted = pod.pod.spec.nodeName
+            if self.wanted.isEmpty { return nil }
+        }
+
+        func rejection(of node: NodeState) -> Rejection? {
+            guard node.name != self.wanted else { return nil }
+            return Rejection("node(s) didn't match the requested node name", isFinal: true)
+        }
+    }
+}
+
+extension NodeFilters {
+    /// Nodes that are cordoned off.
+    struct NodeUnschedulable: Filter {
+        static let name = "NodeUnschedulable"
+        private let isTolerated: Bool
+
+        init?(_ pod: ScheduledPod, _ cluster: ClusterState) {
+            let taint = CoreV1.Taint {
+                $0.key = "node.kubernetes.io/unschedulable"
+                $0.effect = "NoSchedule"
+            }
+            self.isTolerated = pod.pod.spec.tolerations.contains { $0.tolerates(taint) }
+        }
+
+        func rejection(of node: NodeState) -> Rejection? {
+            guard node.node?.spec.unschedulable ?? false, !self.isTolerated else { return nil }
+            return Rejection("node(s) were unschedulable", isFinal: true)
+        }
     }
 }

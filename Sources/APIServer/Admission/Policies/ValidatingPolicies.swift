@@ -1,5 +1,6 @@
 internal import CEL
 internal import KubernetesAPI
+internal import Synchronization
 internal import Wire
 
 /// Has policies and their bindings refuse writes, warn of them, or note them for the audit log
@@ -182,5 +183,30 @@ struct ValidatingPolicies: AdmissionStep {
 
     private static func cut(_ value: String) -> String {
         String(decoding: value.utf8.prefix(Self.annotationMax), as: UTF8.self)
+    }
+}
+
+extension ValidatingPolicies {
+    /// Policies as they were compiled, until they change.
+    final class PolicyCache: Sendable {
+        private let compiled = Mutex<[String: CompiledPolicy]>([:])
+
+        /// The policies of a list, compiled; what is kept of others is dropped.
+        func all(_ policies: [AdmissionRegistrationV1.ValidatingAdmissionPolicy]) -> [CompiledPolicy] {
+            let known = self.compiled.withLock { $0 }
+            var current: [String: CompiledPolicy] = [:]
+            var isChanged = known.count != policies.count
+            for policy in policies {
+                let key = policy.metadata.uid
+                if let before = known[key], before.policy.metadata.generation == policy.metadata.generation {
+                    current[key] = before
+                } else {
+                    current[key] = CompiledPolicy(policy)
+                    isChanged = true
+                }
+            }
+            if isChanged { self.compiled.withLock { $0 = current } }
+            return current.values.sorted { $0.name < $1.name }
+        }
     }
 }

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 internal import Logging
 internal import NIOCore
 internal import Synchronization
@@ -149,4 +150,36 @@ struct HTTPAPIHandler: HTTPHandler {
         try await response.finish()
     }
 
+}
+
+extension HTTPAPIHandler {
+    /// A stream of an answer that goes out over HTTP.
+    struct HTTPResponseStream: ResponseStream {
+        let response: HTTPResponseWriter
+
+        func write(_ bytes: ByteBuffer) async throws {
+            try await self.response.write(bytes)
+        }
+
+        func cancel(after timeout: Duration) {
+            self.response.cancelHandler(after: timeout)
+        }
+    }
+}
+
+extension HTTPAPIHandler {
+    /// The timeout of a request.
+    enum RequestDeadline {
+        /// The client's `timeout` parameter, capped at the server's limit; the limit if it is absent.
+        static func duration(of request: ServerRequest, limit: Duration) throws -> Duration {
+            guard let text = request.query["timeout"] else { return limit }
+            guard let nanoseconds = DurationText.decode(text) else {
+                throw StatusError.badRequest(
+                    "invalid timeout specified in the request URL - time: invalid duration \(GoSyntax.quoted(text))"
+                )
+            }
+            let wanted = Duration.nanoseconds(nanoseconds)
+            return wanted > .zero && wanted < limit ? wanted : limit
+        }
+    }
 }

@@ -102,3 +102,11 @@ struct EncryptionConfiguration: Sendable {
         }
     }
 }
+
+extension EncryptionConfiguration {
+    /// An entry of an EncryptionConfiguration's `providers`.
+    enum EncryptionProvider: Sendable {
+        case cipher(ValueCipher)
+        case plugin(KMSPlugin.Settings)
+    }
+}
