@@ -3,8 +3,8 @@ internal import CNGHTTP2
 extension HTTP2Session {
     static func makeSession(
         _ role: Role,
-        _ configuration: HTTP2Configuration,
-        _ sink: HTTP2Sink
+        configuration: HTTP2Configuration,
+        sink: HTTP2Sink
     ) throws(HTTP2Error) -> OpaquePointer {
         var callbacks: OpaquePointer?
         var options: OpaquePointer?

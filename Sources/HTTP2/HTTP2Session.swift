@@ -31,7 +31,7 @@ package struct HTTP2Session: ~Copyable {
     /// A connection whose first output is this side's preface and settings.
     package init(_ role: Role, _ configuration: HTTP2Configuration = HTTP2Configuration()) throws(HTTP2Error) {
         let sink = HTTP2Sink(configuration)
-        let owned = Owned(raw: try Self.makeSession(role, configuration, sink))
+        let owned = Owned(raw: try Self.makeSession(role, configuration: configuration, sink: sink))
         var settings = [
             Self.setting(NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, configuration.streamWindowBytes),
             Self.setting(NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, configuration.headerBytesMax),

@@ -36,7 +36,14 @@ package struct CertificateAuthority: Sendable {
             let key =
                 try privateKeyPEM.map { try Certificate.PrivateKey(pemEncoded: $0) }
                 ?? Certificate.PrivateKey(P256.Signing.PrivateKey())
-            try self.init(name, key, SubjectKeyIdentifier(hash: key.publicKey), from: start, to: end, others: [])
+            try self.init(
+                name: name,
+                key: key,
+                identifier: SubjectKeyIdentifier(hash: key.publicKey),
+                from: start,
+                to: end,
+                others: []
+            )
         } catch {
             throw IdentityError(.invalidName, "create the certificate authority \(commonName)", cause: error)
         }
@@ -46,9 +53,9 @@ package struct CertificateAuthority: Sendable {
     package func renewed(from start: Instant, to end: Instant) throws(IdentityError) -> CertificateAuthority {
         do {
             return try CertificateAuthority(
-                self.issuer.subject,
-                self.signingKey,
-                self.identifier,
+                name: self.issuer.subject,
+                key: self.signingKey,
+                identifier: self.identifier,
                 from: start,
                 to: end,
                 others: self.others
@@ -59,9 +66,9 @@ package struct CertificateAuthority: Sendable {
     }
 
     private init(
-        _ name: DistinguishedName,
-        _ key: Certificate.PrivateKey,
-        _ identifier: SubjectKeyIdentifier,
+        name: DistinguishedName,
+        key: Certificate.PrivateKey,
+        identifier: SubjectKeyIdentifier,
         from start: Instant,
         to end: Instant,
         others: [Certificate]

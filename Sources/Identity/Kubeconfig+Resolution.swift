@@ -33,8 +33,12 @@ extension Kubeconfig {
         guard let user = self.users[context.user] else {
             throw IdentityError(.invalidKubeconfig, "user \"\(context.user)\" does not exist")
         }
-        let certificate = try Self.text(user.clientCertificatePEM, user.clientCertificatePath, directory)
-        let key = try Self.text(user.clientKeyPEM, user.clientKeyPath, directory)
+        let certificate = try Self.text(
+            user.clientCertificatePEM,
+            path: user.clientCertificatePath,
+            directory: directory
+        )
+        let key = try Self.text(user.clientKeyPEM, path: user.clientKeyPath, directory: directory)
         var pair: KeyPair?
         if let certificate, let key {
             pair = KeyPair(certificatePEM: certificate, privateKeyPEM: key)
@@ -45,13 +49,13 @@ extension Kubeconfig {
             server: cluster.server,
             certificateAuthorityPEM: try Self.text(
                 cluster.certificateAuthorityPEM,
-                cluster.certificateAuthorityPath,
-                directory
+                path: cluster.certificateAuthorityPath,
+                directory: directory
             ),
             tlsServerName: cluster.tlsServerName,
             insecureSkipTLSVerify: cluster.insecureSkipTLSVerify,
             clientKeyPair: pair,
-            token: try Self.text(user.token, user.tokenPath, directory).map(Self.trimmed),
+            token: try Self.text(user.token, path: user.tokenPath, directory: directory).map(Self.trimmed),
             tokenPath: user.token == nil ? user.tokenPath.map { Self.absolute($0, directory) } : nil,
             namespace: context.namespace ?? "default"
         )
@@ -59,8 +63,8 @@ extension Kubeconfig {
 
     private static func text(
         _ value: String?,
-        _ path: String?,
-        _ directory: String
+        path: String?,
+        directory: String
     ) throws(IdentityError) -> String? {
         if let value { return value }
         guard let path else { return nil }
@@ -77,7 +81,7 @@ extension Kubeconfig {
 
     /// The bearer token that a file holds.
     package static func token(path: String) throws(IdentityError) -> String? {
-        try Self.text(nil, path, ".").map(Self.trimmed)
+        try Self.text(nil, path: path, directory: ".").map(Self.trimmed)
     }
 
     private static func trimmed(_ token: String) -> String {

@@ -56,13 +56,13 @@ package struct Child {
             }
         }
         withExtendedLifetime((strings, self.standard)) {}
-        return try checked(result, "posix_spawn", self.path)
+        return try checked(result, call: "posix_spawn", object: self.path)
     }
 
     /// Waits for a child of this process: its exit code, or 128 + the number of the signal that ended it.
     package static func wait(pid: Int32) throws(SyscallError) -> Int32 {
         var status: Int32 = 0
-        try checked(martlet_wait(pid, &status), "waitpid", "\(pid)")
+        try checked(martlet_wait(pid, &status), call: "waitpid", object: "\(pid)")
         return status
     }
 }

@@ -3,11 +3,13 @@ internal import CLinux
 /// For a process of a single thread that is to be the first of a pod's PID namespace.
 extension CurrentProcess {
     /// Has the next child begin a new PID namespace.
-    package static func unshareProcesses() throws(SyscallError) { try checked(martlet_unshare_processes(), "unshare") }
+    package static func unshareProcesses() throws(SyscallError) {
+        try checked(martlet_unshare_processes(), call: "unshare")
+    }
 
     /// Joins the namespace that a file holds.
     package static func join(namespaceAt path: String) throws(SyscallError) {
-        try checked(martlet_join_namespace(path), "setns", path)
+        try checked(martlet_join_namespace(path), call: "setns", object: path)
     }
 
     /// Becomes another program, whose file nobody can change by way of this process.
@@ -23,7 +25,7 @@ extension CurrentProcess {
 
     /// Gives up files, rights and name. An empty root directory is mounted over the directory, for this process alone.
     package static func confine(over directory: String) throws(SyscallError) {
-        try checked(martlet_confine(directory), "confine", directory)
+        try checked(martlet_confine(directory), call: "confine", object: directory)
     }
 
     /// Collects orphans until it is killed.

@@ -11,7 +11,7 @@ package enum CurrentProcess {
 
     /// A copy of this process, which must have one thread; nil in the copy, its id in the original.
     package static func fork() throws(SyscallError) -> Int32? {
-        let pid = try checked(martlet_fork(), "fork")
+        let pid = try checked(martlet_fork(), call: "fork")
         return pid == 0 ? nil : pid
     }
 

@@ -51,7 +51,7 @@ package final class Descriptor: Sendable {
         mode: UInt32 = 0
     ) throws(SyscallError) {
         let number = martlet_open_in_root(root.number, path, flags.rawValue, mode)
-        self.init(takingOwnership: try checked(number, "openat2", path))
+        self.init(takingOwnership: try checked(number, call: "openat2", object: path))
     }
 
     /// Reads what is there, up to the buffer's size; 0 at the end.
@@ -104,7 +104,7 @@ package final class Descriptor: Sendable {
 
     /// Sets or clears `O_NONBLOCK`.
     package func setNonblocking(_ on: Bool) throws(SyscallError) {
-        try checked(martlet_set_nonblocking(self.number, on ? 1 : 0), "fcntl")
+        try checked(martlet_set_nonblocking(self.number, on ? 1 : 0), call: "fcntl")
     }
 
     /// Makes its data durable.
@@ -117,14 +117,14 @@ package final class Descriptor: Sendable {
 
     /// Makes everything written to its file system durable (syncfs(2)).
     package func syncFileSystem() throws(SyscallError) {
-        try checked(martlet_sync_filesystem(self.number), "syncfs")
+        try checked(martlet_sync_filesystem(self.number), call: "syncfs")
     }
 
     /// Takes the file's exclusive lock without waiting; false when another process has it.
     package func lock() throws(SyscallError) -> Bool {
         let result = martlet_lock(self.number)
         if result == -EWOULDBLOCK { return false }
-        try checked(result, "flock")
+        try checked(result, call: "flock")
         return true
     }
 
@@ -165,7 +165,7 @@ package final class Descriptor: Sendable {
         let result = withUnsafeMutablePointer(to: &ends) { pair in
             pair.withMemoryRebound(to: Int32.self, capacity: 2) { martlet_pipe($0) }
         }
-        try checked(result, "pipe2")
+        try checked(result, call: "pipe2")
         return (Descriptor(takingOwnership: ends.0), Descriptor(takingOwnership: ends.1))
     }
 

@@ -43,11 +43,15 @@ package struct LinuxSystemCalls: SystemCalls {
         guard mount.data.utf8.count < 4096 else {
             throw SyscallError(call: "mount", object: mount.target, errno: ENAMETOOLONG)
         }
-        try checked(martlet_mount(mount.source, mount.target, type, flags.rawValue, data), "mount", mount.target)
+        try checked(
+            martlet_mount(mount.source, mount.target, type, flags.rawValue, data),
+            call: "mount",
+            object: mount.target
+        )
     }
 
     package func bind(_ source: String, to target: String, mappedBy namespace: String) throws(SyscallError) {
-        try checked(martlet_bind_mapped(source, target, namespace), "mount_setattr", source)
+        try checked(martlet_bind_mapped(source, target, namespace), call: "mount_setattr", object: source)
     }
 
     package func unmount(_ target: String) throws(SyscallError) {
@@ -55,7 +59,7 @@ package struct LinuxSystemCalls: SystemCalls {
         let result = martlet_unmount(target, Int32(MNT_DETACH) | noFollow)
         // EINVAL: not a mount point.
         if result == -EINVAL || result == -ENOENT { return }
-        try checked(result, "umount2", target)
+        try checked(result, call: "umount2", object: target)
     }
 
     package func kill(pid: Int32, signal: Int32) throws(SyscallError) {
@@ -66,7 +70,7 @@ package struct LinuxSystemCalls: SystemCalls {
 
     package func usage(ofFileSystemAt path: String) throws(SyscallError) -> FileSystemUsage {
         var raw = martlet_filesystem()
-        try checked(martlet_statfs(path, &raw), "statfs", path)
+        try checked(martlet_statfs(path, &raw), call: "statfs", object: path)
         return FileSystemUsage(
             type: raw.type,
             capacityBytes: raw.blocks &* raw.block_size,

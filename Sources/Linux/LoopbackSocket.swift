@@ -12,6 +12,6 @@ package enum LoopbackSocket {
     ) throws(SyscallError) -> Descriptor {
         let object = isIPv6 ? "[::1]:\(port)" : "127.0.0.1:\(port)"
         let number = martlet_connect_loopback(path, isIPv6 ? 1 : 0, port, timeoutSeconds)
-        return Descriptor(takingOwnership: try checked(number, "connect", object))
+        return Descriptor(takingOwnership: try checked(number, call: "connect", object: object))
     }
 }

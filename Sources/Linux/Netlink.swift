@@ -30,7 +30,7 @@ package enum Netlink {
         _ body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>] {
         for _ in 0..<Self.attemptsMax {
-            if let answers = try Self.attempt(family, type, isDump, body) { return answers }
+            if let answers = try Self.attempt(family, type: type, isDump: isDump, body: body) { return answers }
         }
         throw SyscallError(call: "recv", object: "netlink", errno: EINTR)
     }
@@ -38,9 +38,9 @@ package enum Netlink {
     /// Nil when the objects changed meanwhile. Each has a socket of its own, so that no answer is taken for another's.
     private static func attempt(
         _ family: Family,
-        _ type: UInt16,
-        _ isDump: Bool,
-        _ body: [UInt8]
+        type: UInt16,
+        isDump: Bool,
+        body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>]? {
         let socket = try Self.open(family)
         let header =

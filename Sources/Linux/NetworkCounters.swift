@@ -51,7 +51,7 @@ package struct NetworkCounters: Hashable, Sendable {
 
     /// Every interface of the network namespace at a path.
     package static func read(networkNamespace path: String) throws(SyscallError) -> [NetworkCounters] {
-        let file = Descriptor(takingOwnership: try checked(martlet_open_interfaces(path), "setns", path))
+        let file = Descriptor(takingOwnership: try checked(martlet_open_interfaces(path), call: "setns", object: path))
         return Self.all(String(decoding: try Files.read(file, "/proc/net/dev"), as: UTF8.self))
     }
 }

@@ -10,14 +10,14 @@ package struct ProcessHandle: Sendable {
     package init?(pid: Int32) throws(SyscallError) {
         let number = martlet_pidfd_open(pid)
         if number == -ESRCH { return nil }
-        self.descriptor = Descriptor(takingOwnership: try checked(number, "pidfd_open", "\(pid)"))
+        self.descriptor = Descriptor(takingOwnership: try checked(number, call: "pidfd_open", object: "\(pid)"))
     }
 
     /// Sends a signal; a process that has ended is no error.
     package func signal(_ number: Int32) throws(SyscallError) {
         let result = martlet_pidfd_send_signal(self.descriptor.number, number)
         if result == -ESRCH { return }
-        try checked(result, "pidfd_send_signal")
+        try checked(result, call: "pidfd_send_signal")
     }
 
     /// Waits for its end; false when the time is over first.

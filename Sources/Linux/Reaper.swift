@@ -20,14 +20,14 @@ package struct Reaper {
 
     /// Blocks the signals and makes this process the parent of its descendants' orphans.
     package init(signals: [Int32]) throws(SyscallError) {
-        try checked(martlet_become_subreaper(), "prctl")
+        try checked(martlet_become_subreaper(), call: "prctl")
         let number = martlet_signal_descriptor(signals, Int32(signals.count))
-        self.descriptor = Descriptor(takingOwnership: try checked(number, "signalfd"))
+        self.descriptor = Descriptor(takingOwnership: try checked(number, call: "signalfd"))
     }
 
     /// The next pending signal; nil when there is none.
     package func nextSignal() throws(SyscallError) -> Int32? {
-        let signal = try checked(martlet_next_signal(self.descriptor.number), "read")
+        let signal = try checked(martlet_next_signal(self.descriptor.number), call: "read")
         return signal == 0 ? nil : signal
     }
 
@@ -36,6 +36,6 @@ package struct Reaper {
         var status: Int32 = 0
         let pid = martlet_reap(&status)
         if pid == 0 || pid == -ErrorNumber.noChild { return nil }
-        return Exit(pid: try checked(pid, "waitpid"), status: status)
+        return Exit(pid: try checked(pid, call: "waitpid"), status: status)
     }
 }

@@ -37,7 +37,7 @@ extension SyscallError {
 
 /// Turns the C functions' convention (a value, or `-errno`) into Swift's.
 @discardableResult
-func checked(_ result: Int32, _ call: String, _ object: String = "") throws(SyscallError) -> Int32 {
+func checked(_ result: Int32, call: String, object: String = "") throws(SyscallError) -> Int32 {
     guard result < 0 else { return result }
     throw SyscallError(call: call, object: object, errno: -result)
 }

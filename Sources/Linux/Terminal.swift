@@ -25,6 +25,6 @@ package enum Terminal {
 
     /// Sets the size of the terminal whose master side is given.
     package static func resize(_ master: Descriptor, columns: UInt16, rows: UInt16) throws(SyscallError) {
-        try checked(martlet_resize_terminal(master.number, columns, rows), "ioctl")
+        try checked(martlet_resize_terminal(master.number, columns, rows), call: "ioctl")
     }
 }

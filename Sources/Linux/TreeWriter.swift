@@ -106,7 +106,11 @@ package struct TreeWriter {
     ) throws(SyscallError) {
         guard let (parent, name) = try self.place(path) else { return }
         try Files.removeTree(named: name, in: parent)
-        try checked(martlet_make_node(parent.number, name, mode, device.major, device.minor), "mknodat", path)
+        try checked(
+            martlet_make_node(parent.number, name, mode, device.major, device.minor),
+            call: "mknodat",
+            object: path
+        )
         try self.apply(attributes, toName: name, in: parent, path, changesMode: true)
     }
 
@@ -116,7 +120,7 @@ package struct TreeWriter {
         guard let (parent, name) = try self.place(path) else { return }
         let result = martlet_make_node(parent.number, name, S_IFCHR, 0, 0)
         guard result == -EEXIST else {
-            try checked(result, "mknodat", path)
+            try checked(result, call: "mknodat", object: path)
             return
         }
         // A directory would let those below show through.
@@ -130,7 +134,11 @@ package struct TreeWriter {
     }
 
     private func makeOpaque(_ directory: Descriptor, _ path: String) throws(SyscallError) {
-        try checked(martlet_set_attribute(directory.number, "trusted.overlay.opaque", "y", 1), "fsetxattr", path)
+        try checked(
+            martlet_set_attribute(directory.number, "trusted.overlay.opaque", "y", 1),
+            call: "fsetxattr",
+            object: path
+        )
     }
 
     /// Sets the times of directories, and makes everything durable.
@@ -231,7 +239,7 @@ package struct TreeWriter {
             let status = try FileStatus(of: original)
             guard fchown(directory.number, status.user, status.group) == 0 else { throw Self.error("fchown", path) }
             guard fchmod(directory.number, status.permissions) == 0 else { throw Self.error("fchmod", path) }
-            try checked(martlet_copy_attributes(original.number, directory.number), "fsetxattr", path)
+            try checked(martlet_copy_attributes(original.number, directory.number), call: "fsetxattr", object: path)
             guard futimens(directory.number, Self.times((status.modifiedSeconds, 0))) == 0 else {
                 throw Self.error("futimens", path)
             }
@@ -261,7 +269,7 @@ package struct TreeWriter {
         guard fchmod(file.number, attributes.mode) == 0 else { throw Self.error("fchmod", "") }
         for (name, value) in attributes.extended {
             let result = martlet_set_attribute(file.number, name, value, value.count)
-            if result != -EOPNOTSUPP { try checked(result, "fsetxattr", name) }
+            if result != -EOPNOTSUPP { try checked(result, call: "fsetxattr", object: name) }
         }
     }
 

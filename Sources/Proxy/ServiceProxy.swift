@@ -54,7 +54,7 @@ package struct ServiceProxy: Sendable {
             group.addPart("health checks") { await checks.run() }
             group.addPart("upkeep of rules") {
                 await informers.waitForSync()
-                try await self.keep(services, slices, news, nft, checks)
+                try await self.keep(services: services, slices: slices, news: news, nft: nft, checks: checks)
             }
             try await group.next()
         }
@@ -84,11 +84,11 @@ package struct ServiceProxy: Sendable {
     }
 
     private func keep(
-        _ services: Informer<CoreV1.Service>,
-        _ slices: Informer<DiscoveryV1.EndpointSlice>,
-        _ news: News,
-        _ nft: NftClient,
-        _ checks: HealthCheckServers
+        services: Informer<CoreV1.Service>,
+        slices: Informer<DiscoveryV1.EndpointSlice>,
+        news: News,
+        nft: NftClient,
+        checks: HealthCheckServers
     ) async throws {
         var kernel = KernelTable(nft)
         var kept: (rules: ServiceRules, ports: [ServicePort])?

@@ -62,7 +62,7 @@ package struct ServiceRules: Hashable, Sendable {
             table.collections["cluster-addresses"]?.elements[address] = ""
             let key = "\(address) . \(transport) . \(port.port)"
             if isServedInside { table.collections["services"]?.elements[key] = "goto svc-\(place)" }
-            Self.refuse(key, isServed: isServedInside, port, "refused-services", &table)
+            Self.refuse(key, isServed: isServedInside, port: port, map: "refused-services", into: &table)
         }
         if !port.clusterAddresses.isEmpty, isServedInside {
             table.chains["svc-\(place)"] = .init(
@@ -75,7 +75,7 @@ package struct ServiceRules: Hashable, Sendable {
         if let nodePort = port.nodePort { outerKeys.append(("node-ports", "\(transport) . \(nodePort)")) }
         for (map, key) in outerKeys {
             if !port.endpoints.isEmpty { table.collections[map]?.elements[key] = "goto ext-\(place)" }
-            Self.refuse(key, isServed: !port.externalEndpoints.isEmpty, port, "refused-\(map)", &table)
+            Self.refuse(key, isServed: !port.externalEndpoints.isEmpty, port: port, map: "refused-\(map)", into: &table)
         }
         if !outerKeys.isEmpty, !port.endpoints.isEmpty { self.addOuterChains(of: port, place, to: &table) }
     }
@@ -85,9 +85,9 @@ package struct ServiceRules: Hashable, Sendable {
     private static func refuse(
         _ key: String,
         isServed: Bool,
-        _ port: ServicePort,
-        _ map: String,
-        _ table: inout NftTable
+        port: ServicePort,
+        map: String,
+        into table: inout NftTable
     ) {
         guard !isServed else { return }
         table.collections[map]?.elements[key] = port.endpoints.isEmpty ? "goto refuse" : "drop"

@@ -24,10 +24,10 @@ extension RaftNode {
     }
 
     mutating func append(
-        _ leader: NodeID,
-        _ previous: (index: LogIndex, term: Term),
-        _ entries: [LogEntry],
-        _ commitIndex: LogIndex
+        from leader: NodeID,
+        after previous: (index: LogIndex, term: Term),
+        entries: [LogEntry],
+        commitIndex: LogIndex
     ) throws(RaftError) {
         if previous.index < self.log.commitIndex {
             // An old message: all it can bring up to the commit index is here already.

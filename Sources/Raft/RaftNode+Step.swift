@@ -21,7 +21,12 @@ extension RaftNode {
             self.didVote(message.from, granted: granted, isTrial: isTrial)
         case .append(let previousIndex, let previousTerm, let entries, let commitIndex):
             self.follow(message.from)
-            try self.append(message.from, (previousIndex, previousTerm), entries, commitIndex)
+            try self.append(
+                from: message.from,
+                after: (previousIndex, previousTerm),
+                entries: entries,
+                commitIndex: commitIndex
+            )
         case .heartbeat(let commitIndex, let round):
             self.follow(message.from)
             _ = self.log.commit(to: commitIndex)

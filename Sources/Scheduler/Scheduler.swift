@@ -373,8 +373,8 @@ package final class Scheduler: Sendable {
             CoreV1.Pod.self,
             namespace: pod.metadata.namespace,
             name: pod.metadata.name,
-            .strategicMerge,
-            patch.encoded,
+            patchType: .strategicMerge,
+            bytes: patch.encoded,
             subresource: "status"
         )
         self.informers.observe(written: patched.underlying, in: CoreV1.Pod.resource)
@@ -404,7 +404,12 @@ package final class Scheduler: Sendable {
     /// - Parameter nominatedNode: where room is being made for it, empty where nowhere any more; nil: as before.
     private func report(_ pod: CoreV1.Pod, reason: String, message: String, nominatedNode: String? = nil) async {
         self.recorder.record(pod, .warning, reason: "FailedScheduling", message: message)
-        let condition = PodScheduledCondition.updated(pod, reason, message, now: self.configuration.clock.now())
+        let condition = PodScheduledCondition.updated(
+            pod,
+            reason: reason,
+            message: message,
+            now: self.configuration.clock.now()
+        )
         var updated = condition ?? pod
         if let nominatedNode { updated.status.nominatedNodeName = nominatedNode }
         guard condition != nil || updated.status.nominatedNodeName != pod.status.nominatedNodeName else { return }

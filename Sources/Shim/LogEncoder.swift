@@ -23,10 +23,10 @@ struct LogEncoder {
             let room = Self.partSizeMax - self.pending.count
             let candidate = rest.prefix(room)
             if let end = candidate.firstIndex(of: UInt8(ascii: "\n")) {
-                self.entry(self.withoutReturn(rest[..<end]), isEnd: true, time, &output)
+                self.entry(self.withoutReturn(rest[..<end]), isEnd: true, time: time, into: &output)
                 rest = rest[(end + 1)...]
             } else if candidate.count == room {
-                self.entry(candidate, isEnd: false, time, &output)
+                self.entry(candidate, isEnd: false, time: time, into: &output)
                 rest = rest[candidate.endIndex...]
             } else {
                 self.pending.append(contentsOf: candidate)
@@ -45,15 +45,15 @@ struct LogEncoder {
     /// The stream is over: what is held back is a part of a line that never ends.
     mutating func finish(time: LogTime, to output: inout [UInt8]) {
         if !self.pending.isEmpty {
-            self.entry(UnsafeRawBufferPointer(start: nil, count: 0)[...], isEnd: false, time, &output)
+            self.entry(UnsafeRawBufferPointer(start: nil, count: 0)[...], isEnd: false, time: time, into: &output)
         }
     }
 
     private mutating func entry(
         _ bytes: Slice<UnsafeRawBufferPointer>,
         isEnd: Bool,
-        _ time: LogTime,
-        _ output: inout [UInt8]
+        time: LogTime,
+        into output: inout [UInt8]
     ) {
         output.append(contentsOf: time.text)
         output.append(UInt8(ascii: " "))

@@ -31,8 +31,8 @@ final class ProcessStreams {
         }
         if case .fifo(let path) = plan.input { self.input = try self.openInput(path) }
         var log: (path: String, file: LogFile)?
-        self.output = try self.openOutput(plan.output, .output, &log)
-        self.error = try self.openOutput(plan.error, .error, &log)
+        self.output = try self.openOutput(plan.output, stream: .output, log: &log)
+        self.error = try self.openOutput(plan.error, stream: .error, log: &log)
     }
 
     /// The process's descriptors, for the call that starts it; nil is `/dev/null`.
@@ -112,8 +112,8 @@ final class ProcessStreams {
 
     private func openOutput(
         _ target: StreamPlan.Target,
-        _ stream: LogPump.Stream,
-        _ log: inout (path: String, file: LogFile)?
+        stream: LogPump.Stream,
+        log: inout (path: String, file: LogFile)?
     ) throws(SyscallError) -> Descriptor? {
         switch target {
         case .null:

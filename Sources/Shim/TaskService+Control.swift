@@ -161,15 +161,17 @@ extension TaskService {
     /// Pause, resume and update: one call of the OCI runtime, whose outcome is the answer.
     func run(
         _ id: String,
-        _ command: String,
-        _ arguments: (TaskContainer) throws(TaskError) -> [String],
-        _ answer: @escaping Answer<Google.Empty>
+        command: String,
+        arguments: (TaskContainer) throws(TaskError) -> [String],
+        answer: @escaping Answer<Google.Empty>
     ) {
         do throws(TaskError) {
             let container = try self.container(id)
             let child = container.runtime.call([command] + (try arguments(container)), bundle: container.bundle)
             try self.call(child) { [unowned self] status in
-                guard status == 0 else { return answer(.failure(self.failure(command, status, container))) }
+                guard status == 0 else {
+                    return answer(.failure(self.failure(command, status: status, container: container)))
+                }
                 answer(.success(Google.Empty()))
             }
         } catch {
@@ -181,8 +183,8 @@ extension TaskService {
     func update(_ request: ShimTask.UpdateTaskRequest, _ answer: @escaping Answer<Google.Empty>) {
         self.run(
             request.id,
-            "update",
-            { (container) throws(TaskError) in
+            command: "update",
+            arguments: { (container) throws(TaskError) in
                 let path = container.bundle + "/resources.json"
                 do throws(SyscallError) {
                     try Files.write(request.resources.value, to: path, mode: 0o600)
@@ -191,7 +193,7 @@ extension TaskService {
                 }
                 return ["--resources", path, container.id]
             },
-            answer
+            answer: answer
         )
     }
 

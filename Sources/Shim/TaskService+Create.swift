@@ -77,7 +77,9 @@ extension TaskService {
         child.standard = process.streams?.standard ?? (nil, nil, nil)
         self.containers[container.id] = container
         do throws(TaskError) {
-            try self.call(child) { [unowned self] status in self.created(container, status, pidPath, answer) }
+            try self.call(child) { [unowned self] status in
+                self.created(container, status: status, pidPath: pidPath, answer: answer)
+            }
         } catch {
             self.forget(container)
             throw error
@@ -86,12 +88,12 @@ extension TaskService {
 
     private func created(
         _ container: TaskContainer,
-        _ status: Int32,
-        _ pidPath: String,
-        _ answer: @escaping Answer<ShimTask.CreateTaskResponse>
+        status: Int32,
+        pidPath: String,
+        answer: @escaping Answer<ShimTask.CreateTaskResponse>
     ) {
         do throws(TaskError) {
-            guard status == 0 else { throw self.failure("create", status, container) }
+            guard status == 0 else { throw self.failure("create", status: status, container: container) }
             let pid = try self.pid(at: pidPath)
             self.adoptInitial(container, pid: pid)
             do throws(SyscallError) {
@@ -141,7 +143,7 @@ extension TaskService {
     }
 
     /// The error that the OCI runtime reported for a failed call.
-    func failure(_ command: String, _ status: Int32, _ container: TaskContainer) -> TaskError {
+    func failure(_ command: String, status: Int32, container: TaskContainer) -> TaskError {
         let places = [container.bundle, container.runtime.root]
         return TaskError(
             ofOCIRuntime: command,

@@ -12,35 +12,35 @@ extension TaskService {
         }
         let payload = request.payload
         switch request.method {
-        case "Create": self.later(payload, answer, self.create)
-        case "Start": self.later(payload, answer, self.start)
-        case "Delete": self.later(payload, answer, self.delete)
-        case "Kill": self.later(payload, answer, self.kill)
-        case "Wait": self.later(payload, answer, self.wait)
-        case "Update": self.later(payload, answer, self.update)
+        case "Create": self.later(payload, answer: answer, self.create)
+        case "Start": self.later(payload, answer: answer, self.start)
+        case "Delete": self.later(payload, answer: answer, self.delete)
+        case "Kill": self.later(payload, answer: answer, self.kill)
+        case "Wait": self.later(payload, answer: answer, self.wait)
+        case "Update": self.later(payload, answer: answer, self.update)
         case "Pause":
-            self.later(payload, answer) { (request: ShimTask.PauseRequest, answer) in
-                self.run(request.id, "pause", { [$0.id] }, answer)
+            self.later(payload, answer: answer) { (request: ShimTask.PauseRequest, answer) in
+                self.run(request.id, command: "pause", arguments: { [$0.id] }, answer: answer)
             }
         case "Resume":
-            self.later(payload, answer) { (request: ShimTask.ResumeRequest, answer) in
-                self.run(request.id, "resume", { [$0.id] }, answer)
+            self.later(payload, answer: answer) { (request: ShimTask.ResumeRequest, answer) in
+                self.run(request.id, command: "resume", arguments: { [$0.id] }, answer: answer)
             }
-        case "State": self.now(payload, answer, self.state)
-        case "Exec": self.now(payload, answer, self.exec)
-        case "Pids": self.now(payload, answer, self.pids)
-        case "Stats": self.now(payload, answer, self.stats)
-        case "Connect": self.now(payload, answer, self.connect)
-        case "CloseIO": self.now(payload, answer, self.closeIO)
-        case "ResizePty": self.now(payload, answer, self.resizePty)
-        case "Shutdown": self.now(payload, answer, self.shutdown)
+        case "State": self.now(payload, answer: answer, self.state)
+        case "Exec": self.now(payload, answer: answer, self.exec)
+        case "Pids": self.now(payload, answer: answer, self.pids)
+        case "Stats": self.now(payload, answer: answer, self.stats)
+        case "Connect": self.now(payload, answer: answer, self.connect)
+        case "CloseIO": self.now(payload, answer: answer, self.closeIO)
+        case "ResizePty": self.now(payload, answer: answer, self.resizePty)
+        case "Shutdown": self.now(payload, answer: answer, self.shutdown)
         default: answer(.failure(TaskError(.unimplemented, "method \(request.method) is not served")))
         }
     }
 
     private func now<Request: TypedMessage, Response: TypedMessage>(
         _ payload: [UInt8],
-        _ answer: (Result<[UInt8], TaskError>) -> Void,
+        answer: (Result<[UInt8], TaskError>) -> Void,
         _ body: (Request) throws(TaskError) -> Response
     ) {
         do throws(TaskError) {
@@ -52,7 +52,7 @@ extension TaskService {
 
     private func later<Request: TypedMessage, Response: TypedMessage>(
         _ payload: [UInt8],
-        _ answer: @escaping (Result<[UInt8], TaskError>) -> Void,
+        answer: @escaping (Result<[UInt8], TaskError>) -> Void,
         _ body: (Request, @escaping Answer<Response>) -> Void
     ) {
         do throws(TaskError) {

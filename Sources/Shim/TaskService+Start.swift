@@ -8,7 +8,7 @@ extension TaskService {
             if request.execId.isEmpty {
                 try self.startInitial(container, answer)
             } else {
-                try self.startAdded(container, try container.process(request.execId), answer)
+                try self.startAdded(container, process: try container.process(request.execId), answer: answer)
             }
         } catch {
             answer(.failure(error))
@@ -27,7 +27,9 @@ extension TaskService {
         do throws(TaskError) {
             try self.call(child) { [unowned self] status in
                 defer { container.initial.finishStart() }
-                guard status == 0 else { return answer(.failure(self.failure("start", status, container))) }
+                guard status == 0 else {
+                    return answer(.failure(self.failure("start", status: status, container: container)))
+                }
                 self.startedInitial(container, pid: pid, answer)
             }
         } catch {
@@ -86,8 +88,8 @@ extension TaskService {
 
     private func startAdded(
         _ container: TaskContainer,
-        _ process: TaskProcess,
-        _ answer: @escaping Answer<ShimTask.StartResponse>
+        process: TaskProcess,
+        answer: @escaping Answer<ShimTask.StartResponse>
     ) throws(TaskError) {
         guard case .created(0) = process.state else {
             throw TaskError(.failedPrecondition, "exec \(process.execID) was started already")
@@ -111,7 +113,7 @@ extension TaskService {
         var child = container.runtime.call(arguments + [container.id], bundle: container.bundle)
         child.standard = process.streams?.standard ?? (nil, nil, nil)
         try self.call(child) { [unowned self] status in
-            self.startedAdded(container, process, status, answer)
+            self.startedAdded(container, process: process, status: status, answer: answer)
             try? Files.remove(specificationPath)
             try? Files.remove(pidPath)
         }
@@ -119,12 +121,12 @@ extension TaskService {
 
     private func startedAdded(
         _ container: TaskContainer,
-        _ process: TaskProcess,
-        _ status: Int32,
-        _ answer: @escaping Answer<ShimTask.StartResponse>
+        process: TaskProcess,
+        status: Int32,
+        answer: @escaping Answer<ShimTask.StartResponse>
     ) {
         do throws(TaskError) {
-            guard status == 0 else { throw self.failure("exec", status, container) }
+            guard status == 0 else { throw self.failure("exec", status: status, container: container) }
             let pid = try self.pid(at: container.path(process, "pid"))
             process.advance(to: .running(pid: pid))
             // It may have ended already; that is reported after its start.

@@ -9,7 +9,7 @@ struct MessageReader {
         for index in 0..<Int(schema.table.pointee.field_count) {
             let field = FieldSchema(table: schema.table.pointee.fields + index)
             let descriptor = descriptors[index]
-            if let value = self.value(raw, field, descriptor) {
+            if let value = self.value(raw, field: field, descriptor: descriptor) {
                 message.append(field.number, value)
             } else if field.number == 1, schema.isTime, Self.has(raw, descriptor) {
                 message.append(1, .int(0))
@@ -18,22 +18,21 @@ struct MessageReader {
         return message
     }
 
-    private func value(_ raw: UnsafeRawPointer, _ field: FieldSchema, _ descriptor: ProtobufCFieldDescriptor) -> Value?
-    {
+    private func value(_ raw: UnsafeRawPointer, field: FieldSchema, descriptor: ProtobufCFieldDescriptor) -> Value? {
         let place = raw + Int(descriptor.offset)
-        if field.label == .singular { return self.singular(raw, place, field, descriptor) }
+        if field.label == .singular { return self.singular(raw, place: place, field: field, descriptor: descriptor) }
         let count = (raw + Int(descriptor.quantifier_offset)).load(as: Int.self)
         guard count > 0, let items = place.load(as: UnsafeRawPointer?.self) else { return nil }
-        if field.label == .map { return self.map(items, count, field) }
+        if field.label == .map { return self.map(items, count: count, field: field) }
         let stride = Self.size(of: descriptor.type)
         return .list((0..<count).map { self.scalar(items + $0 * stride, field.kind) ?? .bool(false) })
     }
 
     private func singular(
         _ raw: UnsafeRawPointer,
-        _ place: UnsafeRawPointer,
-        _ field: FieldSchema,
-        _ descriptor: ProtobufCFieldDescriptor
+        place: UnsafeRawPointer,
+        field: FieldSchema,
+        descriptor: ProtobufCFieldDescriptor
     ) -> Value? {
         let kind = field.kind
         switch kind {
@@ -51,7 +50,7 @@ struct MessageReader {
             guard (raw + Int(descriptor.quantifier_offset)).load(as: UInt32.self) == descriptor.id else { return nil }
         }
         guard let value = self.scalar(place, kind) else { return nil }
-        return Message.isDropped(value, field, kind) ? nil : value
+        return Message.isDropped(value, field: field, kind: kind) ? nil : value
     }
 
     /// True if a numeric field is present, even if zero.
@@ -59,7 +58,7 @@ struct MessageReader {
         (raw + Int(descriptor.quantifier_offset)).load(as: protobuf_c_boolean.self) != 0
     }
 
-    private func map(_ items: UnsafeRawPointer, _ count: Int, _ field: FieldSchema) -> Value {
+    private func map(_ items: UnsafeRawPointer, count: Int, field: FieldSchema) -> Value {
         var result: [String: Value] = [:]
         result.reserveCapacity(count)
         for index in 0..<count {
@@ -124,7 +123,7 @@ extension FieldSchema.Kind {
 
 extension Message {
     /// True if a decoder drops the value, because its zero value means unset.
-    package static func isDropped(_ value: Value, _ field: FieldSchema, _ kind: FieldSchema.Kind) -> Bool {
+    package static func isDropped(_ value: Value, field: FieldSchema, kind: FieldSchema.Kind) -> Bool {
         guard !field.isPointer, value.isZero else { return false }
         if case .message = kind { return field.json != nil || field.isInline }
         return true

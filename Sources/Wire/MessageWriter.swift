@@ -14,15 +14,15 @@ struct MessageWriter {
         for entry in message.setFields {
             guard let index = message.schema.index(ofField: UInt32(entry.number)) else { continue }
             let field = FieldSchema(table: message.schema.table.pointee.fields + index)
-            self.set(entry.value, field, descriptor.pointee.fields[index], in: raw)
+            self.set(entry.value, field: field, descriptor: descriptor.pointee.fields[index], in: raw)
         }
         return raw
     }
 
     private func set(
         _ value: Value,
-        _ field: FieldSchema,
-        _ descriptor: ProtobufCFieldDescriptor,
+        field: FieldSchema,
+        descriptor: ProtobufCFieldDescriptor,
         in raw: UnsafeMutableRawPointer
     ) {
         let place = raw + Int(descriptor.offset)
@@ -31,13 +31,15 @@ struct MessageWriter {
         case .list(let values):
             let stride = MessageReader.size(of: descriptor.type)
             guard let items = self.arena.allocate(values.count * stride) else { return }
-            for (index, value) in values.enumerated() { self.scalar(value, field.kind, items + index * stride) }
+            for (index, value) in values.enumerated() {
+                self.scalar(value, kind: field.kind, at: items + index * stride)
+            }
             quantifier.storeBytes(of: values.count, as: Int.self)
             place.storeBytes(of: items, as: UnsafeMutableRawPointer?.self)
         case .map(let values):
-            self.map(values, field, descriptor, place, quantifier)
+            self.map(values, field: field, descriptor: descriptor, place: place, quantifier: quantifier)
         default:
-            self.scalar(value, field.kind, place)
+            self.scalar(value, kind: field.kind, at: place)
             switch field.kind {
             case .message, .string:
                 if field.oneof != 0 { quantifier.storeBytes(of: descriptor.id, as: UInt32.self) }
@@ -53,10 +55,10 @@ struct MessageWriter {
 
     private func map(
         _ values: [String: Value],
-        _ field: FieldSchema,
-        _ descriptor: ProtobufCFieldDescriptor,
-        _ place: UnsafeMutableRawPointer,
-        _ quantifier: UnsafeMutableRawPointer
+        field: FieldSchema,
+        descriptor: ProtobufCFieldDescriptor,
+        place: UnsafeMutableRawPointer,
+        quantifier: UnsafeMutableRawPointer
     ) {
         let entryDescriptor = descriptor.descriptor.assumingMemoryBound(to: ProtobufCMessageDescriptor.self)
         guard let fields = entryDescriptor.pointee.fields,
@@ -69,8 +71,8 @@ struct MessageWriter {
                 return
             }
             entryDescriptor.pointee.message_init(entry.assumingMemoryBound(to: ProtobufCMessage.self))
-            self.scalar(.string(key), .string, entry + Int(fields[0].offset))
-            self.scalar(value, field.kind, entry + Int(fields[1].offset))
+            self.scalar(.string(key), kind: .string, at: entry + Int(fields[0].offset))
+            self.scalar(value, kind: field.kind, at: entry + Int(fields[1].offset))
             switch field.kind {
             case .message, .string: break
             default: (entry + Int(fields[1].quantifier_offset)).storeBytes(of: 1, as: protobuf_c_boolean.self)
@@ -81,7 +83,7 @@ struct MessageWriter {
         place.storeBytes(of: items, as: UnsafeMutableRawPointer?.self)
     }
 
-    private func scalar(_ value: Value, _ kind: FieldSchema.Kind, _ place: UnsafeMutableRawPointer) {
+    private func scalar(_ value: Value, kind: FieldSchema.Kind, at place: UnsafeMutableRawPointer) {
         switch (value, kind) {
         case (.bool(let value), _): place.storeBytes(of: value ? 1 : 0, as: protobuf_c_boolean.self)
         case (.int(let value), .int64): place.storeBytes(of: value, as: Int64.self)

@@ -7,13 +7,13 @@ struct ProtobufValidator {
 
     /// - Throws: `WireError` naming the message type and the field.
     func validate(_ schema: MessageSchema) throws(WireError) {
-        try self.message(schema, self.bytes.startIndex, self.bytes.endIndex, depth: 1)
+        try self.message(schema, start: self.bytes.startIndex, end: self.bytes.endIndex, depth: 1)
     }
 
     private func message(
         _ schema: MessageSchema,
-        _ start: Int,
-        _ end: Int,
+        start: Int,
+        end: Int,
         depth: Int
     ) throws(WireError) {
         guard depth <= MessageLimits.depthMax else {
@@ -21,33 +21,33 @@ struct ProtobufValidator {
         }
         var position = start
         while position < end {
-            let tag = try self.varint(&position, end, schema)
+            let tag = try self.varint(&position, end: end, schema: schema)
             let number = UInt32(truncatingIfNeeded: tag >> 3)
             guard number != 0, tag >> 3 < 1 << 29 else {
                 throw WireError(code: .malformed, message: "\(schema.name): field number \(tag >> 3)")
             }
             let field = schema.index(ofField: number).map { schema.fields[$0] }
-            try self.value(UInt8(tag & 7), field, schema, &position, end, depth: depth)
+            try self.value(UInt8(tag & 7), field: field, schema: schema, position: &position, end: end, depth: depth)
         }
     }
 
     private func value(
         _ wireType: UInt8,
-        _ field: FieldSchema?,
-        _ schema: MessageSchema,
-        _ position: inout Int,
-        _ end: Int,
+        field: FieldSchema?,
+        schema: MessageSchema,
+        position: inout Int,
+        end: Int,
         depth: Int
     ) throws(WireError) {
         switch wireType {
-        case 0: _ = try self.varint(&position, end, schema)
+        case 0: _ = try self.varint(&position, end: end, schema: schema)
         case 1: position += 8
         case 5: position += 4
         case 2:
-            let length = try self.varint(&position, end, schema)
+            let length = try self.varint(&position, end: end, schema: schema)
             guard length <= UInt64(end - position) else { throw self.truncated(schema, field) }
             let stop = position + Int(length)
-            if let field { try self.contents(field, schema, position, stop, depth: depth) }
+            if let field { try self.contents(field, schema: schema, start: position, end: stop, depth: depth) }
             position = stop
         default:
             throw WireError(code: .malformed, message: "\(schema.name): wire type \(wireType)")
@@ -66,45 +66,45 @@ struct ProtobufValidator {
 
     private func contents(
         _ field: FieldSchema,
-        _ schema: MessageSchema,
-        _ start: Int,
-        _ end: Int,
+        schema: MessageSchema,
+        start: Int,
+        end: Int,
         depth: Int
     ) throws(WireError) {
-        if field.label == .map { return try self.mapEntry(field, schema, start, end, depth: depth) }
+        if field.label == .map { return try self.mapEntry(field, schema: schema, start: start, end: end, depth: depth) }
         switch field.kind {
-        case .message(let inner): try self.message(inner, start, end, depth: depth + 1)
-        case .string: try self.string(schema, field, start, end)
+        case .message(let inner): try self.message(inner, start: start, end: end, depth: depth + 1)
+        case .string: try self.string(schema, field: field, start: start, end: end)
         default: break
         }
     }
 
     private func mapEntry(
         _ field: FieldSchema,
-        _ schema: MessageSchema,
-        _ start: Int,
-        _ end: Int,
+        schema: MessageSchema,
+        start: Int,
+        end: Int,
         depth: Int
     ) throws(WireError) {
         var position = start
         while position < end {
-            let tag = try self.varint(&position, end, schema)
+            let tag = try self.varint(&position, end: end, schema: schema)
             guard tag & 7 == 2 else {
                 guard tag & 7 == 0, tag >> 3 == 2 else {
                     throw WireError(code: .malformed, message: "\(schema.name).\(field.name): map entry")
                 }
-                _ = try self.varint(&position, end, schema)
+                _ = try self.varint(&position, end: end, schema: schema)
                 continue
             }
-            let length = try self.varint(&position, end, schema)
+            let length = try self.varint(&position, end: end, schema: schema)
             guard length <= UInt64(end - position) else { throw self.truncated(schema, field) }
             let stop = position + Int(length)
             if tag >> 3 == 1 {
-                try self.string(schema, field, position, stop)
+                try self.string(schema, field: field, start: position, end: stop)
             } else if tag >> 3 == 2 {
                 switch field.kind {
-                case .message(let inner): try self.message(inner, position, stop, depth: depth + 1)
-                case .string: try self.string(schema, field, position, stop)
+                case .message(let inner): try self.message(inner, start: position, end: stop, depth: depth + 1)
+                case .string: try self.string(schema, field: field, start: position, end: stop)
                 default: break
                 }
             }
@@ -114,9 +114,9 @@ struct ProtobufValidator {
 
     private func string(
         _ schema: MessageSchema,
-        _ field: FieldSchema,
-        _ start: Int,
-        _ end: Int
+        field: FieldSchema,
+        start: Int,
+        end: Int
     ) throws(WireError) {
         let text = UnsafeBufferPointer(rebasing: self.bytes[start..<end])
         var isASCII: UInt8 = 0
@@ -133,7 +133,7 @@ struct ProtobufValidator {
         }
     }
 
-    private func varint(_ position: inout Int, _ end: Int, _ schema: MessageSchema) throws(WireError) -> UInt64 {
+    private func varint(_ position: inout Int, end: Int, schema: MessageSchema) throws(WireError) -> UInt64 {
         var result: UInt64 = 0
         var shift: UInt64 = 0
         while position < end, shift < 70 {

@@ -119,7 +119,7 @@ struct ClockTests {
             }
             clock.set(forward: .seconds(seconds))
             let label = Array(#"{"metadata":{"labels":{"disk":"new"}}}"#.utf8)
-            try await plane.client.patch(CoreV1.Node.self, name: "n0", .strategicMerge, label)
+            try await plane.client.patch(CoreV1.Node.self, name: "n0", patchType: .strategicMerge, bytes: label)
             try await plane.until("the pod must run") { await status()?.phase == "Running" }
             try await plane.client.create(deployment)
             try await plane.until("the deployment must become available") {

@@ -79,8 +79,8 @@ struct ControlPlaneTests {
                 AppsV1.Deployment.self,
                 namespace: "default",
                 name: "web",
-                .strategicMerge,
-                Array(patch.utf8)
+                patchType: .strategicMerge,
+                bytes: Array(patch.utf8)
             )
             try await plane.until("the rollout must end") { try await Self.isDone(plane) }
             let pods = try await Self.pods(plane).filter { $0.metadata.deletionTimestamp == nil }

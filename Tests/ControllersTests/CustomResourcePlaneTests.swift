@@ -44,9 +44,9 @@ struct CustomResourcePlaneTests {
             resource,
             namespace: resource == Self.widgets ? "default" : nil,
             name: name,
-            .apply,
-            object.encoded,
-            options
+            type: .apply,
+            bytes: object.encoded,
+            options: options
         )
         let metadata: MetaV1.ObjectMeta = made[1]
         return MetaV1.OwnerReference {
@@ -148,7 +148,14 @@ struct CustomResourcePlaneTests {
                 var options = WriteOptions()
                 options.fieldManager = "test"
                 let client = plane.client
-                try await client.patch(Self.widgets, namespace: "default", name: name, .apply, object.encoded, options)
+                try await client.patch(
+                    Self.widgets,
+                    namespace: "default",
+                    name: name,
+                    patchType: .apply,
+                    bytes: object.encoded,
+                    options: options
+                )
             }
             try await apply("large", bytes: 1_500_000)
             do {

@@ -72,7 +72,7 @@ struct RuleCostTests {
         let (text, rule, cost) = Self.cases[place]
         let schema = StructuralSchema(try JSONParser.parse(text))
         let scope = SchemaRule.Scope(schema: schema, isResource: false)
-        let program = try SchemaRule.compile(rule, [:], scope)
+        let program = try SchemaRule.compile(rule, json: [:], scope: scope)
         let bounds = try #require(SchemaBounds(schema)).bounds
         let estimated = program.estimatedCost(in: SchemaRule.environment([:], scope), bounds: bounds)
         #expect(estimated == cost, "\(rule) on \(text)")

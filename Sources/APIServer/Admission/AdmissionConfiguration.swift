@@ -26,10 +26,24 @@ package struct AdmissionConfiguration: Hashable, Sendable {
             switch try plugin.text("name") {
             case "PodSecurity":
                 let kind = "PodSecurityConfiguration"
-                guard let root = try Self.root(of: plugin, kind, Self.podSecurityVersions, readFile) else { continue }
+                guard
+                    let root = try Self.root(
+                        of: plugin,
+                        kind: kind,
+                        versions: Self.podSecurityVersions,
+                        readFile: readFile
+                    )
+                else { continue }
                 try self.readPodSecurity(root)
             case "EventRateLimit":
-                guard let root = try Self.root(of: plugin, "Configuration", Self.eventVersions, readFile) else {
+                guard
+                    let root = try Self.root(
+                        of: plugin,
+                        kind: "Configuration",
+                        versions: Self.eventVersions,
+                        readFile: readFile
+                    )
+                else {
                     continue
                 }
                 self.eventLimits = try root.list("limits").map(EventLimit.init)
@@ -42,9 +56,9 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     /// A plugin's own configuration, which stands in its entry or in a file that this names; nil where there is none.
     private static func root(
         of plugin: ConfigurationField,
-        _ kind: String,
-        _ versions: Set<String>,
-        _ readFile: (String) throws -> String
+        kind: String,
+        versions: Set<String>,
+        readFile: (String) throws -> String
     ) throws -> ConfigurationField? {
         if plugin.child("configuration").isSet {
             return try ConfigurationFile(plugin.child("configuration").value, kind: kind, versions: versions).root

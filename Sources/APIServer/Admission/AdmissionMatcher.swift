@@ -10,34 +10,45 @@ struct AdmissionMatcher: Sendable {
     func match(_ criteria: AdmissionCriteria, _ attributes: AdmissionAttributes) async throws -> ResourceDefinition? {
         // Nothing that decides on writes must stand in the way of its own removal.
         guard attributes.definition.group != Self.ownGroup else { return nil }
-        guard self.definition(criteria.excluded, criteria.matchesEquivalents, attributes) == nil else { return nil }
+        guard
+            self.definition(
+                matching: criteria.excluded,
+                matchesEquivalents: criteria.matchesEquivalents,
+                for: attributes
+            ) == nil
+        else { return nil }
         let isAny = criteria.rules.isEmpty && criteria.fitsWithoutRules
         let definition =
             isAny
-            ? attributes.call.definition : self.definition(criteria.rules, criteria.matchesEquivalents, attributes)
+            ? attributes.call.definition
+            : self.definition(
+                matching: criteria.rules,
+                matchesEquivalents: criteria.matchesEquivalents,
+                for: attributes
+            )
         guard let definition, Self.selects(criteria.objectSelector, attributes) else { return nil }
         return try await self.selectsNamespace(criteria.namespaceSelector, attributes) ? definition : nil
     }
 
     private func definition(
-        _ rules: [AdmissionCriteria.Rule],
-        _ matchesEquivalents: Bool,
-        _ attributes: AdmissionAttributes
+        matching rules: [AdmissionCriteria.Rule],
+        matchesEquivalents: Bool,
+        for attributes: AdmissionAttributes
     ) -> ResourceDefinition? {
         guard !rules.isEmpty else { return nil }
         let own = attributes.call.definition
-        if rules.contains(where: { Self.fits($0, own, attributes) }) { return own }
+        if rules.contains(where: { Self.fits($0, definition: own, attributes: attributes) }) { return own }
         guard matchesEquivalents else { return nil }
         return self.stored.resources.resources.first { other in
             other.storagePrefix == own.storagePrefix && other.kind == own.kind && other.storagePrefix != nil
-                && rules.contains { Self.fits($0, other, attributes) }
+                && rules.contains { Self.fits($0, definition: other, attributes: attributes) }
         }
     }
 
     private static func fits(
         _ named: AdmissionCriteria.Rule,
-        _ definition: ResourceDefinition,
-        _ attributes: AdmissionAttributes
+        definition: ResourceDefinition,
+        attributes: AdmissionAttributes
     ) -> Bool {
         func has(_ values: [String], _ value: String) -> Bool { values.contains("*") || values.contains(value) }
         let rule = named.rule

@@ -42,7 +42,14 @@ struct RoleEscalation: AdmissionStep {
         aggregates: Bool = false
     ) async throws {
         let meta = attributes.object.objectMeta
-        guard try await !self.may("escalate", attributes.definition.plural, meta.name, attributes) else { return }
+        guard
+            try await !self.may(
+                "escalate",
+                plural: attributes.definition.plural,
+                name: meta.name,
+                attributes: attributes
+            )
+        else { return }
         if aggregates {
             let all = RBACV1.PolicyRule {
                 $0.verbs = ["*"]
@@ -54,7 +61,7 @@ struct RoleEscalation: AdmissionStep {
                 $0.nonResourceURLs = ["*"]
             }
             let held = self.roles.policyRules(of: attributes.user, namespace: "")
-            guard PolicyRules.uncovered([all, paths], by: held).isEmpty else {
+            guard RuleMatching.uncovered([all, paths], by: held).isEmpty else {
                 throw attributes.forbidden("must have cluster-admin privileges to use an aggregationRule")
             }
         }
@@ -63,7 +70,7 @@ struct RoleEscalation: AdmissionStep {
 
     private func checkBinding(_ reference: RBACV1.RoleRef, _ attributes: AdmissionAttributes) async throws {
         let plural = reference.kind == "Role" ? "roles" : "clusterroles"
-        guard try await !self.may("bind", plural, reference.name, attributes) else { return }
+        guard try await !self.may("bind", plural: plural, name: reference.name, attributes: attributes) else { return }
         let namespace = attributes.object.objectMeta.namespace
         guard let rules = self.roles.findRules(of: reference, namespace) else {
             throw StatusError.notFound(GroupResource(group: Self.group, resource: plural), reference.name)
@@ -73,9 +80,9 @@ struct RoleEscalation: AdmissionStep {
 
     private func may(
         _ verb: String,
-        _ plural: String,
-        _ name: String,
-        _ attributes: AdmissionAttributes
+        plural: String,
+        name: String,
+        attributes: AdmissionAttributes
     ) async throws -> Bool {
         var question = AuthorizationRequest(user: attributes.user, verb: verb)
         question.group = Self.group
@@ -89,12 +96,12 @@ struct RoleEscalation: AdmissionStep {
     private func check(_ rules: [RBACV1.PolicyRule], _ attributes: AdmissionAttributes) throws {
         let user = attributes.user
         let held = self.roles.policyRules(of: user, namespace: attributes.object.objectMeta.namespace)
-        let missing = PolicyRules.uncovered(rules, by: held)
+        let missing = RuleMatching.uncovered(rules, by: held)
         guard !missing.isEmpty else { return }
         let groups = user.groups.map(GoSyntax.quoted).joined(separator: " ")
         throw attributes.forbidden(
             "user \(GoQuote.quote(user.name)) (groups=[\(groups)]) is attempting to grant RBAC permissions not "
-                + "currently held:\n\(PolicyRules.describe(missing).joined(separator: "\n"))"
+                + "currently held:\n\(RuleMatching.describe(missing).joined(separator: "\n"))"
         )
     }
 }

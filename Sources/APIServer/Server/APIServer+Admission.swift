@@ -6,11 +6,11 @@ extension APIServer {
     /// The admission plugins that the flags choose.
     static func admission(
         _ configuration: Configuration,
-        _ stored: StoredObjects,
-        _ access: Access,
-        _ allocation: ServiceAllocation,
-        _ webhooks: AdmissionWebhooks?,
-        _ policies: ValidatingPolicies?,
+        stored: StoredObjects,
+        access: Access,
+        allocation: ServiceAllocation,
+        webhooks: AdmissionWebhooks?,
+        policies: ValidatingPolicies?,
         makeSuffix: @escaping @Sendable () -> String
     ) throws -> AdmissionChain {
         let signers = SignerPermission(authorizer: access.authorizer)

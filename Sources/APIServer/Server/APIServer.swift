@@ -60,22 +60,34 @@ package final class APIServer: Sendable {
         )
         let watchCaches = WatchCaches(store: store, logger: logger)
         let allocation = try Self.allocation(configuration, store)
-        let access = try Access(configuration, stored, watchCaches, servers: servers)
+        let access = try Access(
+            configuration: configuration,
+            stored: stored,
+            watchCaches: watchCaches,
+            servers: servers
+        )
         self.access = access
         let files = try ReloadedFiles(configuration, encryption: encryption?.file)
         self.files = files
         let authorizer = access.authorizer
         let webhooks = AdmissionWebhooks(
-            stored,
-            watchCaches,
-            access.servers,
+            stored: stored,
+            watchCaches: watchCaches,
+            servers: access.servers,
             authorizer: authorizer,
             makeUID: makeUID
         )
         self.webhooks = webhooks
         let policies = ValidatingPolicies(stored, watchCaches, authorizer: authorizer)
         self.policies = policies
-        let admission = try Self.admission(configuration, stored, access, allocation, webhooks, policies) {
+        let admission = try Self.admission(
+            configuration,
+            stored: stored,
+            access: access,
+            allocation: allocation,
+            webhooks: webhooks,
+            policies: policies
+        ) {
             names.withLock { GeneratedName.suffix(using: &$0) }
         }
         let service = ResourceService(
@@ -89,7 +101,7 @@ package final class APIServer: Sendable {
         )
         self.service = service
         self.definitions = CustomResourceDefinitions(service)
-        let aggregator = Aggregator(service, servers, configuration)
+        let aggregator = Aggregator(service: service, remote: servers, configuration: configuration)
         self.aggregator = aggregator
         self.kubelets = KubeletConnections(tls: configuration.kubeletClient, logger: logger)
         self.usage = UsageCollector(stored: stored, kubelets: self.kubelets, clock: clock, logger: logger)

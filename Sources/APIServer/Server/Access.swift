@@ -18,9 +18,9 @@ struct Access: Sendable {
     private let nodes: NodePods?
 
     init(
-        _ configuration: APIServer.Configuration,
-        _ stored: StoredObjects,
-        _ watchCaches: WatchCaches,
+        configuration: APIServer.Configuration,
+        stored: StoredObjects,
+        watchCaches: WatchCaches,
         servers: RemoteServers
     ) throws {
         self.servers = servers
@@ -31,16 +31,27 @@ struct Access: Sendable {
         self.usesRoles = configuration.authorizationModes.contains("RBAC")
         let webhooks = configuration.authorizationWebhooks
         self.authorizer = ReplaceableAuthorizer(
-            try Self.chain(self.modes, webhooks, stored, self.roles, self.nodes, servers)
+            try Self.chain(
+                self.modes,
+                webhooks: webhooks,
+                stored: stored,
+                roles: self.roles,
+                nodes: self.nodes,
+                servers: servers
+            )
         )
-        self.issuers = try OpenIDProviders(configuration.openIDIssuers, servers, configuration.clock)
+        self.issuers = try OpenIDProviders(
+            issuers: configuration.openIDIssuers,
+            servers: servers,
+            clock: configuration.clock
+        )
         self.authenticator = Authenticator(
             clock: configuration.clock,
             certificates: try configuration.tls.clientCAPEM.map { pem in
                 Replaceable(try ClientCertificateVerifier(authoritiesPEM: pem))
             },
             proxy: try configuration.proxyAuthentication.map { try ProxyAuthenticator($0) },
-            tokens: try Self.tokens(configuration, stored, self.issuers, servers),
+            tokens: try Self.tokens(configuration, stored: stored, issuers: self.issuers, servers: servers),
             anonymousPaths: configuration.anonymousPaths
         )
     }
@@ -72,7 +83,14 @@ struct Access: Sendable {
             let detail = "is not allowed if it was not enabled at initial server startup"
             throw ConfigurationError(description: "authorizer type \(type) \(detail)")
         }
-        let chain = try Self.chain(file.modes, file.webhooks, self.stored, self.roles, self.nodes, self.servers)
+        let chain = try Self.chain(
+            file.modes,
+            webhooks: file.webhooks,
+            stored: self.stored,
+            roles: self.roles,
+            nodes: self.nodes,
+            servers: self.servers
+        )
         self.authorizer.chain.replace(by: chain)
     }
 
@@ -92,11 +110,11 @@ struct Access: Sendable {
 
     private static func chain(
         _ modes: [String],
-        _ webhooks: [AuthorizationWebhook],
-        _ stored: StoredObjects,
-        _ roles: RoleAuthorizer?,
-        _ nodes: NodePods?,
-        _ servers: RemoteServers
+        webhooks: [AuthorizationWebhook],
+        stored: StoredObjects,
+        roles: RoleAuthorizer?,
+        nodes: NodePods?,
+        servers: RemoteServers
     ) throws -> AuthorizerChain {
         var chain = AuthorizerChain(authorizers: [ComponentAuthorizer()])
         var webhooks = webhooks[...]
@@ -119,9 +137,9 @@ struct Access: Sendable {
 
     private static func tokens(
         _ configuration: APIServer.Configuration,
-        _ stored: StoredObjects,
-        _ issuers: OpenIDProviders,
-        _ servers: RemoteServers
+        stored: StoredObjects,
+        issuers: OpenIDProviders,
+        servers: RemoteServers
     ) throws -> TokenVerifiers {
         let clock = configuration.clock
         let audiences = configuration.ownAudiences

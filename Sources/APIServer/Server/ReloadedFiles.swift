@@ -27,13 +27,13 @@ struct ReloadedFiles: Sendable {
 
     /// Writes the reload metrics, under Kubernetes' names.
     func writeMetrics(to writer: inout MetricsWriter) {
-        Self.write(self.authentication, "authentication", 0, to: &writer)
+        Self.write(self.authentication, name: "authentication", initial: 0, to: &writer)
         // Kubernetes counts the first reading of this one, too.
-        Self.write(self.authorization, "authorization", 1, to: &writer)
-        Self.write(self.encryption, "encryption", 0, to: &writer)
+        Self.write(self.authorization, name: "authorization", initial: 1, to: &writer)
+        Self.write(self.encryption, name: "encryption", initial: 0, to: &writer)
     }
 
-    private static func write(_ file: ReloadedFile?, _ name: String, _ initial: Int, to writer: inout MetricsWriter) {
+    private static func write(_ file: ReloadedFile?, name: String, initial: Int, to writer: inout MetricsWriter) {
         guard let file else { return }
         let prefix = "apiserver_\(name)_config_controller_automatic_"
         let identity = MetricsWriter.label("apiserver_id_hash", ServerIdentity.hash)

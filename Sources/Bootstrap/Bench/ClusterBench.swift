@@ -30,8 +30,8 @@ struct ClusterBench {
         report("start to ready: \(ready.millisecondsText)")
         let client = try cluster.makeClient()
         try await self.measureIdle(cluster, report)
-        try await self.measurePods(cluster, client, report)
-        try await self.measureReads(cluster, client, report)
+        try await self.measurePods(cluster, client: client, report: report)
+        try await self.measureReads(cluster, client: client, report: report)
         await client.shutdown()
     }
 
@@ -48,8 +48,8 @@ struct ClusterBench {
 
     private func measurePods(
         _ cluster: BenchCluster,
-        _ client: KubernetesClient,
-        _ report: @Sendable (String) -> Void
+        client: KubernetesClient,
+        report: @Sendable (String) -> Void
     ) async throws {
         var shims: [Int] = []
         if self.image == nil { try await cluster.addSampleImage() }
@@ -66,8 +66,8 @@ struct ClusterBench {
 
     private func measureReads(
         _ cluster: BenchCluster,
-        _ client: KubernetesClient,
-        _ report: @Sendable (String) -> Void
+        client: KubernetesClient,
+        report: @Sendable (String) -> Void
     ) async throws {
         let count = 500
         for index in 0..<count {

@@ -28,7 +28,7 @@ struct ReadRates {
                     var bytes = 0
                     while clock.now < end {
                         let start = clock.now
-                        bytes = try await Self.read(client, path, accept)
+                        bytes = try await Self.read(client, path: path, accept: accept)
                         samples.append(clock.now - start)
                     }
                     return (samples, bytes)
@@ -47,7 +47,7 @@ struct ReadRates {
         )
     }
 
-    private static func read(_ client: HTTPClient, _ path: String, _ accept: String) async throws -> Int {
+    private static func read(_ client: HTTPClient, path: String, accept: String) async throws -> Int {
         let head = HTTPRequestHead(method: "GET", path: path, headers: ["accept": accept])
         let response = try await client.execute(head, body: nil, timeout: .seconds(30))
         var bytes = 0

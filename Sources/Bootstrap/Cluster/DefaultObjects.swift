@@ -109,8 +109,8 @@ struct DefaultObjects: Sendable {
         service.spec.clusterIP = self.options.dnsServiceAddress
         service.spec.type = "ClusterIP"
         service.spec.ports = [
-            Self.port("dns", "UDP", 53, target: self.options.dnsPort),
-            Self.port("dns-tcp", "TCP", 53, target: self.options.dnsPort),
+            Self.port("dns", transport: "UDP", number: 53, target: self.options.dnsPort),
+            Self.port("dns-tcp", transport: "TCP", number: 53, target: self.options.dnsPort),
         ]
         return service
     }
@@ -138,7 +138,7 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    private static func port(_ name: String, _ transport: String, _ number: Int, target: Int) -> CoreV1.ServicePort {
+    private static func port(_ name: String, transport: String, number: Int, target: Int) -> CoreV1.ServicePort {
         var port = CoreV1.ServicePort()
         port.name = name
         port.protocol = transport

@@ -19,10 +19,11 @@ extension CELCostEstimator {
         return CELSizeEstimate(min: 0, max: bounds.sizeMax)
     }
 
-    mutating func call(_ name: String, _ target: Node?, _ arguments: [Node]) -> Node {
+    mutating func call(_ name: String, on target: Node?, arguments: [Node]) -> Node {
         let all = [target].compactMap(\.self) + arguments
-        let type = self.checker.resolve(name, all.map(\.type), isMethod: target != nil, 0)
-        let own = target.map { self.methodCost(name, $0, arguments) } ?? self.functionCost(name, arguments)
+        let type = self.checker.resolve(name, types: all.map(\.type), isMethod: target != nil, at: 0)
+        let own =
+            target.map { self.methodCost(name, on: $0, arguments: arguments) } ?? self.functionCost(name, arguments)
         let cost = all.reduce(own.cost) { $0.plus($1.cost) }
         return Node(cost: cost, type: type, size: own.size)
     }
@@ -85,8 +86,8 @@ extension CELCostEstimator {
 
     private func methodCost(
         _ name: String,
-        _ target: Node,
-        _ arguments: [Node]
+        on target: Node,
+        arguments: [Node]
     ) -> (cost: UInt64, size: CELSizeEstimate?) {
         let own = self.size(target)
         let size = self.librarySize(target)
@@ -104,7 +105,7 @@ extension CELCostEstimator {
         case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf": return (self.walk(target), nil)
         case "lowerAscii", "upperAscii", "substring", "trim": return (size.cost(Self.tenth), size)
         case "replace" where arguments.count >= 2:
-            let longest = Self.replaced(size, argument, self.librarySize(arguments[1]))
+            let longest = Self.replaced(size, old: argument, new: self.librarySize(arguments[1]))
             return (size.cost(2 * Self.tenth), longest)
         case "split": return (size.cost(2 * Self.tenth), Self.pieces(size, arguments))
         case "join":
@@ -142,8 +143,8 @@ extension CELCostEstimator {
 
     private static func replaced(
         _ size: CELSizeEstimate,
-        _ old: CELSizeEstimate,
-        _ new: CELSizeEstimate
+        old: CELSizeEstimate,
+        new: CELSizeEstimate
     ) -> CELSizeEstimate {
         func count(_ size: UInt64, _ old: UInt64) -> UInt64 { UInt64(clampingUp: Double(size) / Double(old)) }
         var times = CELSizeEstimate.exactly(0)

@@ -43,16 +43,20 @@ struct CELCostEstimator {
             return self.index(self.estimate(operand), self.estimate(index), isOptional: isOptional)
         case .call(let name, let target, let arguments):
             let targetNode = target.map { self.estimate($0) }
-            return self.call(name, targetNode, arguments.map { self.estimate($0) })
+            return self.call(name, on: targetNode, arguments: arguments.map { self.estimate($0) })
         case .all(let parts, _), .any(let parts, _):
             return Node(cost: parts.reduce(0) { $0.plus(self.estimate($1).cost) }, type: .bool)
         case .conditional(let condition, let first, let second):
-            return self.choose(self.estimate(condition).cost, self.estimate(first), self.estimate(second))
+            return self.choose(
+                if: self.estimate(condition).cost,
+                then: self.estimate(first),
+                else: self.estimate(second)
+            )
         case .list(let entries): return self.list(entries)
         case .map(let entries): return self.map(entries)
         case .comprehension(let comprehension): return self.comprehend(comprehension)
         case .optionalMap(let target, let name, let body, let isFlat):
-            return self.optionalMap(self.estimate(target), name, body, isFlat: isFlat)
+            return self.optionalMap(self.estimate(target), name: name, body: body, isFlat: isFlat)
         }
     }
 
@@ -99,12 +103,12 @@ struct CELCostEstimator {
     private mutating func index(_ operand: Node, _ index: Node, isOptional: Bool) -> Node {
         let cost = operand.cost.plus(index.cost).plus(1)
         let name = isOptional ? "_[?_]" : "_[_]"
-        let type = self.checker.resolve(name, [operand.type, index.type], isMethod: false, 0)
+        let type = self.checker.resolve(name, types: [operand.type, index.type], isMethod: false, at: 0)
         guard !isOptional else { return Node(cost: cost, type: type) }
         return Node(cost: cost, type: type, place: self.step(from: operand.place, \.element))
     }
 
-    private func choose(_ condition: UInt64, _ first: Node, _ second: Node) -> Node {
+    private func choose(if condition: UInt64, then first: Node, else second: Node) -> Node {
         let size = self.size(first).union(self.size(second))
         return Node(cost: condition.plus(max(first.cost, second.cost)), type: first.type, size: size)
     }
@@ -178,7 +182,7 @@ struct CELCostEstimator {
     }
 
     /// `target.hasValue() ? optional.of(body with target.value()) : optional.none()`
-    private mutating func optionalMap(_ target: Node, _ name: String, _ body: CELExpression, isFlat: Bool) -> Node {
+    private mutating func optionalMap(_ target: Node, name: String, body: CELExpression, isFlat: Bool) -> Node {
         var inner = CELType.dyn
         if case .optional(let value) = self.checker.bindings.substitute(target.type) { inner = value }
         self.scopes.append([name: Node(cost: 1, type: inner, place: .at(self.root))])

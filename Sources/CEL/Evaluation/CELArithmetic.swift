@@ -2,14 +2,14 @@
 enum CELArithmetic {
     static func calculate(
         _ name: String,
-        _ left: CELValue,
-        _ right: CELValue
+        left: CELValue,
+        right: CELValue
     ) throws(CELEvaluationError) -> CELValue {
         switch (left, right) {
         case (.int(let left), .int(let right)):
-            return .int(try Self.whole(name, left, right, overflow: .integerOverflow))
+            return .int(try Self.whole(name, left: left, right: right, overflow: .integerOverflow))
         case (.uint(let left), .uint(let right)):
-            return .uint(try Self.whole(name, left, right, overflow: .unsignedIntegerOverflow))
+            return .uint(try Self.whole(name, left: left, right: right, overflow: .unsignedIntegerOverflow))
         case (.double(let left), .double(let right)):
             switch name {
             case "_+_": return .double(left + right)
@@ -21,14 +21,14 @@ enum CELArithmetic {
         case (.string(let left), .string(let right)) where name == "_+_": return .string(left + right)
         case (.bytes(let left), .bytes(let right)) where name == "_+_": return .bytes(left + right)
         case (.list(let left), .list(let right)) where name == "_+_": return .list(left + right)
-        default: return try Self.time(name, left, right)
+        default: return try Self.time(name, left: left, right: right)
         }
     }
 
     private static func time(
         _ name: String,
-        _ left: CELValue,
-        _ right: CELValue
+        left: CELValue,
+        right: CELValue
     ) throws(CELEvaluationError) -> CELValue {
         switch (left, name, right) {
         case (.duration(let one), "_+_", .duration(let other)):
@@ -59,8 +59,8 @@ enum CELArithmetic {
 
     private static func whole<T: FixedWidthInteger>(
         _ name: String,
-        _ left: T,
-        _ right: T,
+        left: T,
+        right: T,
         overflow: CELEvaluationError
     ) throws(CELEvaluationError) -> T {
         let (value, isOver): (T, Bool)

@@ -23,7 +23,7 @@ enum CELCosts {
             case .string, .bytes: return Self.tenths(first + last)
             default: return 1
             }
-        case "string", "bytes": return Self.conversion(name, arguments[0], first)
+        case "string", "bytes": return Self.conversion(name, value: arguments[0], size: first)
         case "startsWith", "endsWith": return Self.tenths(first)
         case "contains": return Self.tenths(first) * Self.tenths(last)
         case "matches", "find", "findAll":
@@ -42,7 +42,7 @@ enum CELCosts {
     }
 
     /// Between texts and bytes a conversion walks over all of them.
-    private static func conversion(_ name: String, _ value: CELValue, _ size: UInt64) -> UInt64 {
+    private static func conversion(_ name: String, value: CELValue, size: UInt64) -> UInt64 {
         switch value {
         case .bytes where name == "string", .string where name == "bytes": Self.tenths(size)
         default: 1

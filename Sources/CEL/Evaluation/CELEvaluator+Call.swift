@@ -2,8 +2,8 @@ extension CELEvaluator {
     /// A function's call: its arguments, what it costs by their sizes, and its value.
     mutating func call(
         _ name: String,
-        _ target: CELExpression?,
-        _ expressions: [CELExpression]
+        on target: CELExpression?,
+        arguments expressions: [CELExpression]
     ) throws(CELEvaluationError) -> CELValue {
         var arguments: [CELValue] = []
         if let target { arguments.append(try self.evaluate(target)) }
@@ -26,7 +26,7 @@ extension CELEvaluator {
             return try CELMatching(regexes: self.program.regexes).call(name, arguments)
         }
         if isMethod, let first = arguments.first {
-            return try CELMethods.call(name, first, Array(arguments.dropFirst()))
+            return try CELMethods.call(name, on: first, arguments: Array(arguments.dropFirst()))
         }
         if let function = self.program.functions[name] { return try function(arguments) }
         return try CELOperators.call(name, arguments)

@@ -35,7 +35,7 @@ struct CELEvaluator {
             let position = try self.evaluate(index)
             if !index.isAttribute { try self.spend(1) }
             return try Self.element(at: position, of: value, isOptional: isOptional)
-        case .call(let name, let target, let arguments): return try self.call(name, target, arguments)
+        case .call(let name, let target, let arguments): return try self.call(name, on: target, arguments: arguments)
         case .all(let parts, _): return try self.junction(parts, decisive: false)
         case .any(let parts, _): return try self.junction(parts, decisive: true)
         case .conditional(let condition, let first, let second):

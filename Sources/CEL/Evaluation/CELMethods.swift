@@ -2,18 +2,18 @@
 enum CELMethods {
     static func call(
         _ name: String,
-        _ target: CELValue,
-        _ arguments: [CELValue]
+        on target: CELValue,
+        arguments: [CELValue]
     ) throws(CELEvaluationError) -> CELValue {
         switch target {
         case .string(let text):
             if name == "format" { return .string(try CELFormatText.format(text, arguments)) }
             return try CELText(text).call(name, arguments)
-        case .list(let elements): return try CELLists.call(name, elements, arguments)
+        case .list(let elements): return try CELLists.call(name, on: elements, arguments: arguments)
         case .map, .bytes:
             guard name == "size", arguments.isEmpty else { throw .noSuchOverload }
             return .int(Int64(target.size))
-        case .timestamp(let timestamp): return try CELTimes.call(name, timestamp, arguments)
+        case .timestamp(let timestamp): return try CELTimes.call(name, on: timestamp, arguments: arguments)
         case .duration(let duration):
             guard arguments.isEmpty else { throw .noSuchOverload }
             return try CELTimes.call(name, duration)

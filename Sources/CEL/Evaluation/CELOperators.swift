@@ -6,22 +6,22 @@ enum CELOperators {
             guard name == "optional.none" else { throw .noSuchOverload }
             return .optional(nil)
         case 1: return try Self.unary(name, arguments[0])
-        case 2: return try Self.binary(name, arguments[0], arguments[1])
+        case 2: return try Self.binary(name, left: arguments[0], right: arguments[1])
         default: throw .noSuchOverload
         }
     }
 
     private static func binary(
         _ name: String,
-        _ left: CELValue,
-        _ right: CELValue
+        left: CELValue,
+        right: CELValue
     ) throws(CELEvaluationError) -> CELValue {
         switch name {
         case "_==_": return .bool(left == right)
         case "_!=_": return .bool(left != right)
-        case "_<_", "_<=_", "_>_", "_>=_": return .bool(try Self.compare(name, left, right))
+        case "_<_", "_<=_", "_>_", "_>=_": return .bool(try Self.compare(name, left: left, right: right))
         case "@in": return .bool(try Self.isElement(left, of: right))
-        case "_+_", "_-_", "_*_", "_/_", "_%_": return try CELArithmetic.calculate(name, left, right)
+        case "_+_", "_-_", "_*_", "_/_", "_%_": return try CELArithmetic.calculate(name, left: left, right: right)
         case "sets.contains", "sets.equivalent", "sets.intersects": return try CELSets.call(name, [left, right])
         default: throw .noSuchOverload
         }
@@ -55,8 +55,8 @@ enum CELOperators {
 
     private static func compare(
         _ name: String,
-        _ left: CELValue,
-        _ right: CELValue
+        left: CELValue,
+        right: CELValue
     ) throws(CELEvaluationError) -> Bool {
         guard let order = left.order(to: right) else { throw .noSuchOverload }
         switch name {

@@ -12,29 +12,51 @@ package enum CELDecimalText {
         let kept = isScientific ? precision + 1 : max(0, point + precision)
         let isAllAhead = !isScientific && point + precision < 0
         var rounded = isAllAhead ? [] : Self.rounded(digits, to: kept)
-        if rounded.count > max(kept, 0) { return Self.carried(rounded, point + 1, precision, number, isScientific) }
+        if rounded.count > max(kept, 0) {
+            return Self.carried(
+                rounded,
+                point: point + 1,
+                precision: precision,
+                number: number,
+                isScientific: isScientific
+            )
+        }
         rounded += Array(repeating: 0, count: max(0, kept - rounded.count))
-        return Self.layout(rounded, isScientific ? 1 : point, precision, number, isScientific ? exponent : nil)
+        return Self.layout(
+            rounded,
+            point: isScientific ? 1 : point,
+            precision: precision,
+            number: number,
+            exponent: isScientific ? exponent : nil
+        )
     }
 
     private static func carried(
         _ digits: [Int],
-        _ point: Int,
-        _ precision: Int,
-        _ number: Double,
-        _ isScientific: Bool
+        point: Int,
+        precision: Int,
+        number: Double,
+        isScientific: Bool
     ) -> String {
-        if isScientific { return Self.layout(Array(digits.dropLast()), 1, precision, number, point - 1) }
-        return Self.layout(digits, point, precision, number, nil)
+        if isScientific {
+            return Self.layout(
+                Array(digits.dropLast()),
+                point: 1,
+                precision: precision,
+                number: number,
+                exponent: point - 1
+            )
+        }
+        return Self.layout(digits, point: point, precision: precision, number: number, exponent: nil)
     }
 
     /// Digits with the point behind the first so many of them.
     private static func layout(
         _ digits: [Int],
-        _ point: Int,
-        _ precision: Int,
-        _ number: Double,
-        _ exponent: Int?
+        point: Int,
+        precision: Int,
+        number: Double,
+        exponent: Int?
     ) -> String {
         let padded = Array(repeating: 0, count: max(0, 1 - point)) + digits
         let ahead = max(1, point)

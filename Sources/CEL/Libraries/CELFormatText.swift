@@ -30,7 +30,7 @@ enum CELFormatText {
             guard position < scalars.count else {
                 throw .message("could not parse formatting clause: unexpected end of string")
             }
-            let made = try Self.clause(scalars[position], precision, values[used])
+            let made = try Self.clause(scalars[position], precision: precision, value: values[used])
             result.append(contentsOf: made.unicodeScalars)
             position += 1
             used += 1
@@ -40,8 +40,8 @@ enum CELFormatText {
 
     private static func clause(
         _ verb: Unicode.Scalar,
-        _ precision: Int?,
-        _ value: CELValue
+        precision: Int?,
+        value: CELValue
     ) throws(CELEvaluationError) -> String {
         switch (verb, value) {
         case ("s", _): return try Self.shown(value, isNested: false)

@@ -2,8 +2,8 @@
 enum CELLists {
     static func call(
         _ name: String,
-        _ elements: [CELValue],
-        _ arguments: [CELValue]
+        on elements: [CELValue],
+        arguments: [CELValue]
     ) throws(CELEvaluationError) -> CELValue {
         switch (name, arguments.count) {
         case ("size", 0): return .int(Int64(elements.count))
@@ -27,7 +27,7 @@ enum CELLists {
         case .int, .uint, .double, .duration: break
         default: throw .noSuchOverload
         }
-        for element in elements.dropFirst() { sum = try CELArithmetic.calculate("_+_", sum, element) }
+        for element in elements.dropFirst() { sum = try CELArithmetic.calculate("_+_", left: sum, right: element) }
         return sum
     }
 

@@ -5,8 +5,8 @@ internal import FoundationEssentials
 enum CELTimes {
     static func call(
         _ name: String,
-        _ timestamp: CELTimestamp,
-        _ arguments: [CELValue]
+        on timestamp: CELTimestamp,
+        arguments: [CELValue]
     ) throws(CELEvaluationError) -> CELValue {
         var offset: Int64 = 0
         if !arguments.isEmpty {

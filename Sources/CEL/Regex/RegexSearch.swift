@@ -29,7 +29,7 @@ struct RegexSearch {
         var threads: [Thread] = []
         var position = start
         while self.stepsLeft >= 0 {
-            if match == nil { self.enter(0, position, start: position, &threads) }
+            if match == nil { self.enter(0, position: position, start: position, into: &threads) }
             guard !threads.isEmpty || (match == nil && position < self.text.count) else { return match }
             var next: [Thread] = []
             let scalar = position < self.text.count ? self.text[position] : nil
@@ -37,7 +37,7 @@ struct RegexSearch {
                 switch self.program[thread.place] {
                 case .set(let set):
                     if let scalar, set.contains(scalar) {
-                        self.enter(thread.place + 1, position + 1, start: thread.start, &next)
+                        self.enter(thread.place + 1, position: position + 1, start: thread.start, into: &next)
                     }
                 case .match:
                     match = thread.start..<position
@@ -55,7 +55,7 @@ struct RegexSearch {
     }
 
     /// Follows what takes no code point from a place on, and notes where it leads.
-    private mutating func enter(_ place: Int, _ position: Int, start: Int, _ threads: inout [Thread]) {
+    private mutating func enter(_ place: Int, position: Int, start: Int, into threads: inout [Thread]) {
         self.pending.append(place)
         while let place = self.pending.popLast() {
             guard self.reached[place] != position else { continue }

@@ -13,7 +13,11 @@ extension CELParser {
                 let isOptional = try self.take("?")
                 let index = try self.expression()
                 try self.expect("]")
-                operand = try self.node(.index(operand, index, isOptional: isOptional), start, [operand, index])
+                operand = try self.node(
+                    .index(operand, index, isOptional: isOptional),
+                    at: start,
+                    parts: [operand, index]
+                )
             } else if try self.take(".") {
                 let isOptional = try self.take("?")
                 guard case .name(let name) = self.token else { throw self.unexpected("IDENTIFIER") }
@@ -21,9 +25,9 @@ extension CELParser {
                 let open = self.offset
                 if !isOptional, try self.take("(") {
                     let arguments = try self.list(until: ")").map(\.value)
-                    operand = try self.method(name, of: operand, arguments, open)
+                    operand = try self.method(name, of: operand, arguments: arguments, at: open)
                 } else {
-                    operand = try self.node(.select(operand, name, isOptional: isOptional), start, [operand])
+                    operand = try self.node(.select(operand, name, isOptional: isOptional), at: start, parts: [operand])
                 }
             } else {
                 return operand
@@ -37,15 +41,15 @@ extension CELParser {
         case .literal(let value):
             if case .int(.min) = value, !isNegative { throw self.lexer.error("invalid int literal", at: start) }
             try self.advance()
-            return try self.node(.literal(value), start, [])
+            return try self.node(.literal(value), at: start, parts: [])
         case .name(let name):
             guard !Self.reserved.contains(name) else {
                 throw self.lexer.error("reserved identifier: \(name)", at: start)
             }
             try self.advance()
             let open = self.offset
-            guard try self.take("(") else { return try self.node(.name(name), start, []) }
-            return try self.function(name, try self.list(until: ")").map(\.value), open)
+            guard try self.take("(") else { return try self.node(.name(name), at: start, parts: []) }
+            return try self.function(name, arguments: try self.list(until: ")").map(\.value), at: open)
         case .mark("("):
             try self.advance()
             let inner = try self.expression()
@@ -54,7 +58,7 @@ extension CELParser {
         case .mark("["):
             try self.advance()
             let elements = try self.list(until: "]")
-            return try self.node(.list(elements), start, elements.map(\.value))
+            return try self.node(.list(elements), at: start, parts: elements.map(\.value))
         case .mark("{"):
             try self.advance()
             return try self.map(start)
@@ -85,48 +89,48 @@ extension CELParser {
             if try self.take("}") { break }
             try self.expect(",")
         }
-        return try self.node(.map(entries), start, entries.flatMap { [$0.key, $0.value].compactMap { $0 } })
+        return try self.node(.map(entries), at: start, parts: entries.flatMap { [$0.key, $0.value].compactMap { $0 } })
     }
 
     private func function(
         _ name: String,
-        _ arguments: [CELExpression],
-        _ start: Int
+        arguments: [CELExpression],
+        at start: Int
     ) throws(CELSyntaxError) -> CELExpression {
         guard name == "has", arguments.count == 1 else {
-            return try self.node(.call(name, target: nil, arguments), start, arguments)
+            return try self.node(.call(name, target: nil, arguments), at: start, parts: arguments)
         }
         guard case .select(let operand, let field, isOptional: false) = arguments[0].kind else {
             throw self.lexer.error("invalid argument to has() macro", at: arguments[0].offset)
         }
-        return try self.node(.has(operand, field), start, [operand])
+        return try self.node(.has(operand, field), at: start, parts: [operand])
     }
 
     private func method(
         _ name: String,
         of target: CELExpression,
-        _ arguments: [CELExpression],
-        _ start: Int
+        arguments: [CELExpression],
+        at start: Int
     ) throws(CELSyntaxError) -> CELExpression {
-        if let macro = try self.macro(name, of: target, arguments, start) { return macro }
+        if let macro = try self.macro(name, of: target, arguments: arguments, at: start) { return macro }
         if case .name(let space) = target.kind, self.declarations.isFunction("\(space).\(name)") {
-            return try self.node(.call("\(space).\(name)", target: nil, arguments), start, arguments)
+            return try self.node(.call("\(space).\(name)", target: nil, arguments), at: start, parts: arguments)
         }
-        return try self.node(.call(name, target: target, arguments), start, [target] + arguments)
+        return try self.node(.call(name, target: target, arguments), at: start, parts: [target] + arguments)
     }
 
     /// A macro's expansion; nil where the call is none.
     private func macro(
         _ name: String,
         of target: CELExpression,
-        _ arguments: [CELExpression],
-        _ start: Int
+        arguments: [CELExpression],
+        at start: Int
     ) throws(CELSyntaxError) -> CELExpression? {
         if name == "optMap" || name == "optFlatMap", arguments.count == 2 {
             let variable = try self.simpleName(arguments[0], "optMap() variable name must be a simple identifier")
             let isFlat = name == "optFlatMap"
             let kind = CELExpression.Kind.optionalMap(target, variable, arguments[1], isFlat: isFlat)
-            return try self.node(kind, start, [target, arguments[1]])
+            return try self.node(kind, at: start, parts: [target, arguments[1]])
         }
         guard let macro = CELComprehension.Macro(rawValue: name) else { return nil }
         for count in 1...2 where macro.arguments(variables: count)?.contains(arguments.count) == true {
@@ -146,7 +150,7 @@ extension CELParser {
                 predicate: macro.isTransforming && rest.count == 1 ? nil : rest.first,
                 transform: macro.isTransforming ? rest.last : nil
             )
-            return try self.node(.comprehension(comprehension), start, [target] + arguments)
+            return try self.node(.comprehension(comprehension), at: start, parts: [target] + arguments)
         }
         return nil
     }

@@ -41,7 +41,7 @@ struct CELParser {
         }
         try self.expect(":")
         let second = try self.expression()
-        return try self.node(.conditional(condition, first, second), start, [condition, first, second])
+        return try self.node(.conditional(condition, first, second), at: start, parts: [condition, first, second])
     }
 
     /// `a || b || c` is one node, so that a long chain is not deep.
@@ -60,7 +60,7 @@ struct CELParser {
         guard let start = operators.first else { return parts[0] }
         let kind: CELExpression.Kind =
             mark == "||" ? .any(parts, operators: operators) : .all(parts, operators: operators)
-        return try self.node(kind, start, parts)
+        return try self.node(kind, at: start, parts: parts)
     }
 
     private mutating func relation() throws(CELSyntaxError) -> CELExpression {
@@ -69,9 +69,9 @@ struct CELParser {
             let start = self.offset
             if case .name("in") = self.token {
                 try self.advance()
-                left = try self.binary("@in", left, try self.addition(), start)
+                left = try self.binary("@in", left: left, right: try self.addition(), at: start)
             } else if let mark = try self.takeAny(["==", "!=", "<=", ">=", "<", ">"]) {
-                left = try self.binary("_\(mark)_", left, try self.addition(), start)
+                left = try self.binary("_\(mark)_", left: left, right: try self.addition(), at: start)
             } else {
                 return left
             }
@@ -83,7 +83,7 @@ struct CELParser {
         while true {
             let start = self.offset
             guard let mark = try self.takeAny(["+", "-"]) else { return left }
-            left = try self.binary("_\(mark)_", left, try self.multiplication(), start)
+            left = try self.binary("_\(mark)_", left: left, right: try self.multiplication(), at: start)
         }
     }
 
@@ -92,17 +92,17 @@ struct CELParser {
         while true {
             let start = self.offset
             guard let mark = try self.takeAny(["*", "/", "%"]) else { return left }
-            left = try self.binary("_\(mark)_", left, try self.unary(), start)
+            left = try self.binary("_\(mark)_", left: left, right: try self.unary(), at: start)
         }
     }
 
     private func binary(
         _ name: String,
-        _ left: CELExpression,
-        _ right: CELExpression,
-        _ start: Int
+        left: CELExpression,
+        right: CELExpression,
+        at start: Int
     ) throws(CELSyntaxError) -> CELExpression {
-        try self.node(.call(name, target: nil, [left, right]), start, [left, right])
+        try self.node(.call(name, target: nil, [left, right]), at: start, parts: [left, right])
     }
 
     private mutating func unary() throws(CELSyntaxError) -> CELExpression {
@@ -117,15 +117,15 @@ struct CELParser {
         try self.descend()
         defer { self.depth -= 1 }
         let operand = try self.unary()
-        return try self.node(.call("\(mark)_", target: nil, [operand]), start, [operand])
+        return try self.node(.call("\(mark)_", target: nil, [operand]), at: start, parts: [operand])
     }
 
     // MARK: the parser's own means
 
     func node(
         _ kind: CELExpression.Kind,
-        _ offset: Int,
-        _ parts: [CELExpression]
+        at offset: Int,
+        parts: [CELExpression]
     ) throws(CELSyntaxError) -> CELExpression {
         let height = (parts.map(\.height).max() ?? 0) + 1
         guard height <= Self.maximumDepth else { throw self.tooDeep() }

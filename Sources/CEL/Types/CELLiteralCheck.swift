@@ -11,12 +11,12 @@ struct CELLiteralCheck {
 
     mutating func check(_ expression: CELExpression) {
         if case .call(let name, let target, let arguments) = expression.kind {
-            self.checkCall(name, target, arguments)
+            self.checkCall(name, on: target, arguments: arguments)
         }
         for part in expression.parts { self.check(part) }
     }
 
-    private mutating func checkCall(_ name: String, _ target: CELExpression?, _ arguments: [CELExpression]) {
+    private mutating func checkCall(_ name: String, on target: CELExpression?, arguments: [CELExpression]) {
         let isRegex = ["matches", "find", "findAll"].contains(name)
         let place = isRegex && target == nil ? 1 : 0
         guard arguments.indices.contains(place), case .literal(.string(let text)) = arguments[place].kind else {

@@ -49,15 +49,15 @@ extension CELTypeChecker {
         let names = comprehension.variables
         let variables = names.count == 1 ? [names[0]: single] : [names[0]: key, names[1]: element]
         let transformed = comprehension.transform.map { self.check($0, with: variables) } ?? single
-        let result = self.result(comprehension.macro, transformed, key)
+        let result = self.result(comprehension.macro, element: transformed, key: key)
         if let predicate = comprehension.predicate {
             let type = self.check(predicate, with: variables)
-            self.checkPredicate(comprehension.macro, type, result, offset)
+            self.checkPredicate(comprehension.macro, type: type, result: result, at: offset)
         }
         return result
     }
 
-    private mutating func result(_ macro: CELComprehension.Macro, _ element: CELType, _ key: CELType) -> CELType {
+    private mutating func result(_ macro: CELComprehension.Macro, element: CELType, key: CELType) -> CELType {
         switch macro {
         case .all, .exists, .existsOne, .existsOnePair: return .bool
         case .map, .filter, .transformList: return .list(element)
@@ -71,35 +71,36 @@ extension CELTypeChecker {
     /// Checks that the predicate is a `bool`, as cel-go's expansion of the macro requires.
     private mutating func checkPredicate(
         _ macro: CELComprehension.Macro,
-        _ type: CELType,
-        _ result: CELType,
-        _ offset: Int
+        type: CELType,
+        result: CELType,
+        at offset: Int
     ) {
         switch macro {
-        case .all: _ = self.resolve("_&&_", [.bool, type], isMethod: false, offset)
-        case .exists: _ = self.resolve("_||_", [.bool, type], isMethod: false, offset)
-        case .existsOne, .existsOnePair: _ = self.resolve("_?_:_", [type, .int, .int], isMethod: false, offset)
-        default: _ = self.resolve("_?_:_", [type, result, result], isMethod: false, offset)
+        case .all: _ = self.resolve("_&&_", types: [.bool, type], isMethod: false, at: offset)
+        case .exists: _ = self.resolve("_||_", types: [.bool, type], isMethod: false, at: offset)
+        case .existsOne, .existsOnePair:
+            _ = self.resolve("_?_:_", types: [type, .int, .int], isMethod: false, at: offset)
+        default: _ = self.resolve("_?_:_", types: [type, result, result], isMethod: false, at: offset)
         }
     }
 
     mutating func optionalMap(
         _ target: CELExpression,
-        _ name: String,
-        _ body: CELExpression,
+        name: String,
+        body: CELExpression,
         isFlat: Bool,
-        _ offset: Int
+        at offset: Int
     ) -> CELType {
         let type = self.bindings.substitute(self.check(target))
         let inner: CELType
         switch type {
         case .optional(let value): inner = value
         case .dyn, .error, .parameter: inner = .dyn
-        default: return self.resolve("hasValue", [type], isMethod: true, offset)
+        default: return self.resolve("hasValue", types: [type], isMethod: true, at: offset)
         }
         let mapped = self.check(body, with: [name: inner])
         guard isFlat else { return .optional(mapped) }
         let none: CELType = .optional(self.freshType())
-        return self.resolve("_?_:_", [.bool, mapped, none], isMethod: false, offset)
+        return self.resolve("_?_:_", types: [.bool, mapped, none], isMethod: false, at: offset)
     }
 }

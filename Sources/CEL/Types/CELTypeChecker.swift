@@ -25,25 +25,25 @@ struct CELTypeChecker {
         case .literal(let value): return Self.type(of: value)
         case .name(let name): return self.variable(name, expression.offset)
         case .select(let operand, let field, let isOptional):
-            return self.select(operand, field, isOptional: isOptional, expression.offset)
+            return self.select(operand, field: field, isOptional: isOptional, at: expression.offset)
         case .has(let operand, let field):
-            _ = self.select(operand, field, isOptional: false, expression.offset)
+            _ = self.select(operand, field: field, isOptional: false, at: expression.offset)
             return .bool
         case .index(let operand, let index, let isOptional):
             let types = [self.check(operand), self.check(index)]
-            return self.resolve(isOptional ? "_[?_]" : "_[_]", types, isMethod: false, expression.offset)
+            return self.resolve(isOptional ? "_[?_]" : "_[_]", types: types, isMethod: false, at: expression.offset)
         case .call(let name, let target, let arguments):
-            return self.call(name, target, arguments, expression.offset)
-        case .all(let parts, let operators): return self.junction("_&&_", parts, operators)
-        case .any(let parts, let operators): return self.junction("_||_", parts, operators)
+            return self.call(name, on: target, arguments: arguments, at: expression.offset)
+        case .all(let parts, let operators): return self.junction("_&&_", parts: parts, operators: operators)
+        case .any(let parts, let operators): return self.junction("_||_", parts: parts, operators: operators)
         case .conditional(let condition, let first, let second):
             let types = [self.check(condition), self.check(first), self.check(second)]
-            return self.resolve("_?_:_", types, isMethod: false, expression.offset)
+            return self.resolve("_?_:_", types: types, isMethod: false, at: expression.offset)
         case .list(let entries): return .list(self.join(entries.map { ($0.value, $0.isOptional) }))
         case .map(let entries): return self.map(entries)
         case .comprehension(let comprehension): return self.comprehend(comprehension, expression.offset)
         case .optionalMap(let target, let name, let body, let isFlat):
-            return self.optionalMap(target, name, body, isFlat: isFlat, expression.offset)
+            return self.optionalMap(target, name: name, body: body, isFlat: isFlat, at: expression.offset)
         }
     }
 
@@ -69,9 +69,9 @@ struct CELTypeChecker {
 
     private mutating func select(
         _ operand: CELExpression,
-        _ field: String,
+        field: String,
         isOptional: Bool,
-        _ offset: Int
+        at offset: Int
     ) -> CELType {
         let type = self.check(operand)
         return self.field(field, of: type, isOptional: isOptional, offset)
@@ -100,18 +100,18 @@ struct CELTypeChecker {
 
     private mutating func call(
         _ name: String,
-        _ target: CELExpression?,
-        _ arguments: [CELExpression],
-        _ offset: Int
+        on target: CELExpression?,
+        arguments: [CELExpression],
+        at offset: Int
     ) -> CELType {
         var types: [CELType] = []
         if let target { types.append(self.check(target)) }
         for argument in arguments { types.append(self.check(argument)) }
-        return self.resolve(name, types, isMethod: target != nil, offset)
+        return self.resolve(name, types: types, isMethod: target != nil, at: offset)
     }
 
     /// The result of a call: of the overload that fits, or anything where several do.
-    mutating func resolve(_ name: String, _ types: [CELType], isMethod: Bool, _ offset: Int) -> CELType {
+    mutating func resolve(_ name: String, types: [CELType], isMethod: Bool, at offset: Int) -> CELType {
         guard let overloads = self.environment.declarations.functions[name] else {
             return self.fail("undeclared reference to '\(name)' (in container '')", offset)
         }
@@ -129,19 +129,19 @@ struct CELTypeChecker {
     }
 
     /// cel-go balances a chain of operators into a tree, which shows in the operator that a complaint is about.
-    private mutating func junction(_ name: String, _ parts: [CELExpression], _ operators: [Int]) -> CELType {
+    private mutating func junction(_ name: String, parts: [CELExpression], operators: [Int]) -> CELType {
         let types = parts.map { self.check($0) }
-        return self.junction(name, types[...], operators[...])
+        return self.junction(name, types: types[...], operators: operators[...])
     }
 
-    private mutating func junction(_ name: String, _ types: ArraySlice<CELType>, _ operators: ArraySlice<Int>)
+    private mutating func junction(_ name: String, types: ArraySlice<CELType>, operators: ArraySlice<Int>)
         -> CELType
     {
         guard let low = operators.indices.first, let high = operators.indices.last else { return types.first ?? .error }
         let middle = (low + high + 1) / 2
-        let left = self.junction(name, types[low...middle], operators[low..<middle])
-        let right = self.junction(name, types[(middle + 1)...(high + 1)], operators[(middle + 1)...])
-        return self.resolve(name, [left, right], isMethod: false, operators[middle])
+        let left = self.junction(name, types: types[low...middle], operators: operators[low..<middle])
+        let right = self.junction(name, types: types[(middle + 1)...(high + 1)], operators: operators[(middle + 1)...])
+        return self.resolve(name, types: [left, right], isMethod: false, at: operators[middle])
     }
 
     // MARK: the checker's own means

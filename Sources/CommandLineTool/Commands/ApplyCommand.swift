@@ -38,7 +38,7 @@ struct ApplyCommand: SessionCommand {
         if !failures.isEmpty { throw CommandFailures(failures) }
     }
 
-    private func request(_ verb: APIVerb, _ manifest: Manifest, _ session: Session) throws -> APIRequest {
+    private func request(_ verb: APIVerb, manifest: Manifest, in session: Session) throws -> APIRequest {
         guard !manifest.name.isEmpty else {
             if let name = manifest.json["metadata"]?["generateName"]?.string, !name.isEmpty {
                 throw CommandError("from \(name): cannot use generate name with apply")
@@ -63,7 +63,7 @@ struct ApplyCommand: SessionCommand {
 
     /// Server-side apply.
     private func send(_ manifest: Manifest, _ session: Session) async throws -> String {
-        var request = try self.request(.patch(.apply), manifest, session)
+        var request = try self.request(.patch(.apply), manifest: manifest, in: session)
         request.query = [
             ("fieldManager", self.fieldManager ?? "kubectl"), ("fieldValidation", "Strict"),
             ("force", String(self.forceConflicts)),
@@ -77,12 +77,12 @@ struct ApplyCommand: SessionCommand {
     }
 
     private func apply(_ manifest: Manifest, _ session: Session) async throws -> String {
-        let get = try self.request(.get, manifest, session)
+        let get = try self.request(.get, manifest: manifest, in: session)
         let modified = Self.annotated(manifest, namespace: get.namespace)
         for _ in 0..<Self.conflictRetriesMax {
             guard let live = try await session.find(get) else {
                 do {
-                    _ = try await session.send(modified, try self.request(.create, manifest, session))
+                    _ = try await session.send(modified, try self.request(.create, manifest: manifest, in: session))
                 } catch let error as StatusError {
                     throw error.when("error when creating \"\(manifest.source)\"")
                 }
@@ -99,7 +99,7 @@ struct ApplyCommand: SessionCommand {
             )
             guard merged != live else { return "unchanged" }
             do {
-                _ = try await session.send(merged, try self.request(.update, manifest, session))
+                _ = try await session.send(merged, try self.request(.update, manifest: manifest, in: session))
                 return "configured"
             } catch let error as StatusError where error.isConflict {
                 continue

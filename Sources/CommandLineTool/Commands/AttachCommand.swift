@@ -21,7 +21,7 @@ struct AttachCommand: SessionCommand {
         switch self.targets.count {
         case 0: throw CommandError("at least 1 argument is required for attach")
         case 1: target = try await PodTarget(self.targets[0], session)
-        case 2: target = try await PodTarget(self.targets[0], self.targets[1], session)
+        case 2: target = try await PodTarget(kind: self.targets[0], name: self.targets[1], session: session)
         default: throw CommandError("expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw \(self.saw)")
         }
         let pod = try await target.pod(for: .attaching, timeout: timeout, failure: "cannot attach to", session).pod

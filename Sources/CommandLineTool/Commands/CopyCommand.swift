@@ -58,7 +58,7 @@ struct CopyCommand: SessionCommand {
         async let sent: Void = BlockingThread.run { try writing.spend(sender.send) }
         var failure: (any Error)?
         do {
-            try await self.execute(command, in: destination, remote, hasInput: true, session)
+            try await self.execute(command, in: destination, remote: remote, hasInput: true, session: session)
         } catch {
             failure = error
         }
@@ -80,7 +80,13 @@ struct CopyCommand: SessionCommand {
         var remote = RemoteCommandClient { _ in }
         remote.error = { _ in }
         do {
-            try await self.execute(["test", "-d", spec.path], in: spec, remote, hasInput: false, quiet)
+            try await self.execute(
+                ["test", "-d", spec.path],
+                in: spec,
+                remote: remote,
+                hasInput: false,
+                session: quiet
+            )
             return true
         } catch {
             return false
@@ -134,7 +140,7 @@ struct CopyCommand: SessionCommand {
             var session = session
             session.terminal = MergedTerminal(terminal: terminal)
             do {
-                return try await self.execute(command, in: source, remote, hasInput: false, session)
+                return try await self.execute(command, in: source, remote: remote, hasInput: false, session: session)
             } catch let error as BrokenStream {
                 guard self.retries < 0 || attempt < self.retries else { throw CommandError(error.message) }
                 attempt += 1
@@ -146,13 +152,13 @@ struct CopyCommand: SessionCommand {
     private func execute(
         _ command: [String],
         in spec: FileSpec,
-        _ remote: RemoteCommandClient,
+        remote: RemoteCommandClient,
         hasInput: Bool,
-        _ session: Session
+        session: Session
     ) async throws {
         let namespace = spec.namespace ?? session.namespace
         let pod: CoreV1.Pod = try await session.client.get(namespace: namespace, name: spec.pod ?? "")
-        let execution = try PodExecution(pod, container: self.container, command, session)
+        let execution = try PodExecution(pod: pod, container: self.container, command: command, session: session)
         try await remote.run(execution.request(hasInput: hasInput), session)
     }
 }

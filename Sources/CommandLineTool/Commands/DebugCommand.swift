@@ -31,15 +31,16 @@ struct DebugCommand: SessionCommand {
             custom: custom,
             terminal: session.terminal
         )
-        guard let (pod, container) = try await self.make(pods, target, session), self.options.attaches else { return }
+        guard let (pod, container) = try await self.make(pods, target: target, in: session), self.options.attaches
+        else { return }
         try await DebugAttachment(options: self.options).run(pod, container: container, session)
     }
 
     /// Answers the pod and its container to debug with; nil where there is none such.
     private func make(
         _ pods: DebugPods,
-        _ target: PodTarget,
-        _ session: Session
+        target: PodTarget,
+        in session: Session
     ) async throws -> (CoreV1.Pod, String)? {
         switch target.object.schema {
         case CoreV1.Node.schema:
@@ -50,7 +51,7 @@ struct DebugCommand: SessionCommand {
             let pod = CoreV1.Pod(underlying: target.object)
             guard self.options.copyTo.isEmpty else {
                 let (copy, container) = try pods.copy(of: pod)
-                self.warn(copy, copy.spec.containers.first { $0.name == container }, session)
+                self.warn(copy, container: copy.spec.containers.first { $0.name == container }, in: session)
                 let made = try await session.client.create(copy)
                 if self.options.replace {
                     try await session.client.delete(
@@ -63,7 +64,7 @@ struct DebugCommand: SessionCommand {
                 return container.map { (made, $0) }
             }
             let container = try pods.ephemeralContainer(for: pod)
-            self.warn(pod, container.container, session)
+            self.warn(pod, container: container.container, in: session)
             let element = try JSONParser.parse(container.json())
             let name = container.ephemeralContainerCommon.name
             let names = pod.spec.ephemeralContainers.map(\.ephemeralContainerCommon.name) + [name]
@@ -77,8 +78,8 @@ struct DebugCommand: SessionCommand {
             let changed: CoreV1.Pod = try await session.client.patch(
                 namespace: pod.metadata.namespace,
                 name: pod.metadata.name,
-                .strategicMerge,
-                Array(patch.text.utf8),
+                patchType: .strategicMerge,
+                bytes: Array(patch.text.utf8),
                 subresource: "ephemeralcontainers"
             )
             return (changed, name)
@@ -90,7 +91,7 @@ struct DebugCommand: SessionCommand {
     }
 
     /// Says so where capabilities are given that the pod's user cannot use.
-    private func warn(_ pod: CoreV1.Pod, _ container: CoreV1.Container?, _ session: Session) {
+    private func warn(_ pod: CoreV1.Pod, container: CoreV1.Container?, in session: Session) {
         guard let user = pod.spec.securityContext?.runAsUser, user != 0, let context = container?.securityContext,
             context.runAsUser != 0, context.privileged == true || context.capabilities?.add.isEmpty == false
         else { return }

@@ -21,9 +21,9 @@ struct DescribeCommand: SessionCommand {
         let describer = Describer(session: session, now: SystemWallClock().now())
         var failures: [any Error] = []
         var isFirst = true
-        for (resource, request) in try self.requests(session, served, &failures) {
+        for (resource, request) in try self.requests(session, served: served, failures: &failures) {
             do {
-                for object in try await self.objects(resource, request, session) {
+                for object in try await self.objects(resource, request: request, in: session) {
                     if !isFirst { session.terminal.write("\n\n") }
                     isFirst = false
                     session.terminal.write(try await describer.describe(object, resource))
@@ -40,11 +40,16 @@ struct DescribeCommand: SessionCommand {
 
     private func requests(
         _ session: Session,
-        _ served: ServedResources,
-        _ failures: inout [any Error]
+        served: ServedResources,
+        failures: inout [any Error]
     ) throws -> [(ServedResource, APIRequest)] {
         if !self.files.isEmpty {
-            return try self.files.requests(session, served, namespace: self.global.namespace, &failures)
+            return try self.files.requests(
+                session,
+                served: served,
+                namespace: self.global.namespace,
+                failures: &failures
+            )
         }
         guard !self.targets.isEmpty else {
             session.terminal.writeError("You must specify the type of resource to describe.\n\n")
@@ -66,14 +71,16 @@ struct DescribeCommand: SessionCommand {
     /// The object, or all those whose names begin with the name where there is none such.
     private func objects(
         _ resource: ServedResource,
-        _ request: APIRequest,
-        _ session: Session
+        request: APIRequest,
+        in session: Session
     ) async throws -> [JSONValue] {
-        guard let name = request.name else { return try await self.list(resource, request.namespace, session) }
+        guard let name = request.name else {
+            return try await self.list(resource, namespace: request.namespace, in: session)
+        }
         do {
             return [try await session.client.json(request)]
         } catch let error as StatusError where error.isNotFound && self.files.isEmpty {
-            let found = try await self.list(resource, request.namespace, session).filter { object in
+            let found = try await self.list(resource, namespace: request.namespace, in: session).filter { object in
                 object["metadata"]?["name"]?.string?.hasPrefix(name) ?? false
             }
             guard !found.isEmpty else { throw error }
@@ -83,8 +90,8 @@ struct DescribeCommand: SessionCommand {
 
     private func list(
         _ resource: ServedResource,
-        _ namespace: String?,
-        _ session: Session
+        namespace: String?,
+        in session: Session
     ) async throws -> [JSONValue] {
         var request = APIRequest(.list, resource.groupVersionResource, namespace: namespace)
         if !self.selector.isEmpty { request.query = [("labelSelector", self.selector)] }

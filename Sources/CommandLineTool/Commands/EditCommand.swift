@@ -33,15 +33,15 @@ struct EditCommand: SessionCommand {
                 let get = APIRequest(.get, resource.groupVersionResource, namespace: namespace, name: name)
                 objects.append(try await session.client.json(get))
             }
-            for object in objects { try await self.edit(object, resource, namespace, session) }
+            for object in objects { try await self.edit(object, resource: resource, namespace: namespace, in: session) }
         }
     }
 
     private func edit(
         _ object: JSONValue,
-        _ resource: ServedResource,
-        _ namespace: String?,
-        _ session: Session
+        resource: ServedResource,
+        namespace: String?,
+        in session: Session
     ) async throws {
         let path = FileManager.default.temporaryDirectory.appending(path: "mctl-edit-\(UUID().uuidString).yaml").path
         let printer = ObjectPrinter(format: .yaml)

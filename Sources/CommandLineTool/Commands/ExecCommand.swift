@@ -36,7 +36,13 @@ struct ExecCommand: SessionCommand {
         let pod = try await target.pod(for: .attaching, timeout: timeout, failure: "cannot attach to", session).pod
         let (stdin, quiet) = (self.streams.stdin, self.streams.quiet)
         let streams = LocalStreams(stdin: stdin, tty: self.streams.tty, quiet: quiet, session.terminal)
-        let execution = try PodExecution(pod, container: self.streams.container, self.command, quiet: quiet, session)
+        let execution = try PodExecution(
+            pod: pod,
+            container: self.streams.container,
+            command: self.command,
+            quiet: quiet,
+            session: session
+        )
         var command = try streams.command(session.terminal)
         if let size = streams.size { command.sizes = [size] }
         let request = execution.request(hasInput: stdin, hasError: !streams.isRaw, hasTerminal: streams.isRaw)

@@ -29,7 +29,7 @@ struct GetCommand: SessionCommand {
         let format = try OutputFormat(self.output)
         let served = try await session.discover()
         var failures: [any Error] = []
-        let requests = try self.requests(session, served, &failures)
+        let requests = try self.requests(session, served: served, failures: &failures)
         guard !self.watch || requests.count == 1 else {
             throw CommandError("you may only specify a single resource type")
         }
@@ -40,7 +40,7 @@ struct GetCommand: SessionCommand {
             } catch let error as StatusError where error.isNotFound && self.ignoreNotFound {
                 continue
             } catch {
-                failures.append(self.worded(error, resource, request))
+                failures.append(self.worded(error, resource: resource, request: request))
             }
         }
         var printer = ObjectPrinter(format: format)
@@ -50,23 +50,33 @@ struct GetCommand: SessionCommand {
         printer.showsLabels = self.showLabels
         printer.showsManagedFields = self.showManagedFields
         if !answers.isEmpty {
-            self.print(answers, isList: requests.count != 1 || requests.first?.1.name == nil, &printer, session)
+            self.print(
+                answers,
+                isList: requests.count != 1 || requests.first?.1.name == nil,
+                printer: &printer,
+                in: session
+            )
         }
         if !failures.isEmpty { throw CommandFailures(failures) }
         if self.watch, let (resource, request) = requests.first, let (_, answer) = answers.first {
             let version = answer["metadata"]?["resourceVersion"]?.string ?? ""
-            try await self.follow(resource, request, from: version, &printer, session)
+            try await self.follow(resource, request: request, from: version, printer: &printer, in: session)
         }
     }
 
     /// The API requests to send, in command line order.
     private func requests(
         _ session: Session,
-        _ served: ServedResources,
-        _ failures: inout [any Error]
+        served: ServedResources,
+        failures: inout [any Error]
     ) throws -> [(ServedResource, APIRequest)] {
         if !self.files.isEmpty {
-            return try self.files.requests(session, served, namespace: self.global.namespace, &failures)
+            return try self.files.requests(
+                session,
+                served: served,
+                namespace: self.global.namespace,
+                failures: &failures
+            )
         }
         guard !self.targets.isEmpty else {
             session.terminal.writeError("You must specify the type of resource to get.\n\n")
@@ -101,7 +111,7 @@ struct GetCommand: SessionCommand {
     }
 
     /// Refusals of lists say what was asked for.
-    private func worded(_ error: any Error, _ resource: ServedResource, _ request: APIRequest) -> any Error {
+    private func worded(_ error: any Error, resource: ServedResource, request: APIRequest) -> any Error {
         guard var refusal = error as? StatusError, request.verb == .list, refusal.reason == .badRequest else {
             return error
         }
@@ -117,8 +127,8 @@ struct GetCommand: SessionCommand {
     private func print(
         _ answers: [(ServedResource, JSONValue)],
         isList: Bool,
-        _ printer: inout ObjectPrinter,
-        _ session: Session
+        printer: inout ObjectPrinter,
+        in session: Session
     ) {
         switch printer.format {
         case .json, .yaml:
@@ -126,7 +136,7 @@ struct GetCommand: SessionCommand {
             session.terminal.write(printer.text(objects, isList: isList))
         case .name:
             for (resource, answer) in answers {
-                for object in resource.objects(in: answer) { self.printName(object, resource, session) }
+                for object in resource.objects(in: answer) { self.printName(object, resource: resource, in: session) }
             }
         case .table:
             let now = SystemWallClock().now()
@@ -151,7 +161,7 @@ struct GetCommand: SessionCommand {
         }
     }
 
-    private func printName(_ object: JSONValue, _ resource: ServedResource, _ session: Session) {
+    private func printName(_ object: JSONValue, resource: ServedResource, in session: Session) {
         session.terminal.write("\(resource.objectPrefix)/\(object["metadata"]?["name"]?.string ?? "")\n")
     }
 
@@ -165,10 +175,10 @@ struct GetCommand: SessionCommand {
     /// Prints each change; begins again from a fresh list when the server no longer has the history.
     private func follow(
         _ resource: ServedResource,
-        _ request: APIRequest,
+        request: APIRequest,
         from resourceVersion: String,
-        _ printer: inout ObjectPrinter,
-        _ session: Session
+        printer: inout ObjectPrinter,
+        in session: Session
     ) async throws {
         var options = WatchOptions(labelSelector: self.selector, fieldSelector: self.fieldSelector)
         if let name = request.name { options.fieldSelector = "metadata.name=\(name)" }
@@ -186,7 +196,7 @@ struct GetCommand: SessionCommand {
                     guard event["type"] != "BOOKMARK" else { continue }
                     switch printer.format {
                     case .json, .yaml: session.terminal.write(printer.text([object], isList: false))
-                    case .name: self.printName(object, resource, session)
+                    case .name: self.printName(object, resource: resource, in: session)
                     case .table:
                         if !table.columns.isEmpty { columns = table.columns }
                         var shown = table

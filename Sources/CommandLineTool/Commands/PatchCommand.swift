@@ -58,7 +58,12 @@ struct PatchCommand: SessionCommand {
     ) async throws -> [(ServedResource, APIRequest)] {
         let served = try await session.discover()
         if !self.files.isEmpty {
-            return try self.files.requests(session, served, namespace: self.global.namespace, &failures)
+            return try self.files.requests(
+                session,
+                served: served,
+                namespace: self.global.namespace,
+                failures: &failures
+            )
         }
         return try ResourceReference.parse(self.targets, in: served).flatMap { reference in
             guard !reference.names.isEmpty else {

@@ -25,7 +25,7 @@ struct ScaleCommand: SessionCommand {
             }
             for name in reference.names {
                 do {
-                    try await self.scale(reference.resource, name, session)
+                    try await self.scale(reference.resource, name: name, in: session)
                 } catch {
                     failures.append(error)
                 }
@@ -34,7 +34,7 @@ struct ScaleCommand: SessionCommand {
         if !failures.isEmpty { throw CommandFailures(failures) }
     }
 
-    private func scale(_ resource: ServedResource, _ name: String, _ session: Session) async throws {
+    private func scale(_ resource: ServedResource, name: String, in session: Session) async throws {
         let namespace = resource.isNamespaced ? session.namespace : nil
         func request(_ verb: APIVerb) -> APIRequest {
             APIRequest(verb, resource.groupVersionResource, namespace: namespace, name: name, subresource: "scale")

@@ -24,15 +24,15 @@ final class TreeSender: Sendable {
         let writer = try TarWriter(sink)
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: Self.chunkBytes, alignment: 16)
         defer { buffer.deallocate() }
-        try self.send(self.source, as: self.name, writer, buffer)
+        try self.send(self.source, as: self.name, writer: writer, buffer: buffer)
         try writer.finish()
     }
 
     private func send(
         _ path: String,
         as name: String,
-        _ writer: TarWriter,
-        _ buffer: UnsafeMutableRawBufferPointer
+        writer: TarWriter,
+        buffer: UnsafeMutableRawBufferPointer
     ) throws {
         guard !self.isUnwanted.withLock({ $0 }) else { throw CancellationError() }
         let status = try FileStatus(path)
@@ -52,7 +52,12 @@ final class TreeSender: Sendable {
                 try writer.begin(entry)
             }
             for child in names {
-                try self.send(SlashPath.join(path, child), as: SlashPath.join(name, child), writer, buffer)
+                try self.send(
+                    SlashPath.join(path, child),
+                    as: SlashPath.join(name, child),
+                    writer: writer,
+                    buffer: buffer
+                )
             }
         case .link:
             entry.kind = .symbolicLink(Files.linkTarget(path) ?? "")

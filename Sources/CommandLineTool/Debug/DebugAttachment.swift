@@ -51,13 +51,13 @@ struct DebugAttachment {
             guard let current = list.items.first else {
                 throw StatusError.notFound(GroupResource(group: "", resource: "pods"), pod.metadata.name)
             }
-            if let status = self.begun(name, current, &shown, session) { return (current, status) }
+            if let status = self.begun(name, pod: current, shown: &shown, in: session) { return (current, status) }
             let options = WatchOptions(fieldSelector: selection, resourceVersion: list.resourceVersion)
             let events = try await session.client.watch(CoreV1.Pod.self, namespace: namespace, options)
             for try await event in events {
                 switch event {
                 case .added(let pod), .modified(let pod):
-                    if let status = self.begun(name, pod, &shown, session) { return (pod, status) }
+                    if let status = self.begun(name, pod: pod, shown: &shown, in: session) { return (pod, status) }
                 case .deleted(let pod):
                     throw StatusError.notFound(GroupResource(group: "", resource: "pods"), pod.metadata.name)
                 case .bookmark: break
@@ -68,9 +68,9 @@ struct DebugAttachment {
 
     private func begun(
         _ name: String,
-        _ pod: CoreV1.Pod,
-        _ shown: inout String,
-        _ session: Session
+        pod: CoreV1.Pod,
+        shown: inout String,
+        in session: Session
     ) -> CoreV1.ContainerStatus? {
         guard let status = pod.status.allContainerStatuses.first(where: { $0.name == name }) else { return nil }
         let isBegun =

@@ -26,14 +26,14 @@ struct AccessDescription {
         case RBACV1.RoleBinding.schema:
             Self.binding(
                 object,
-                RBACV1.RoleBinding(underlying: object).roleRef,
-                RBACV1.RoleBinding(underlying: object).subjects
+                role: RBACV1.RoleBinding(underlying: object).roleRef,
+                subjects: RBACV1.RoleBinding(underlying: object).subjects
             )
         case RBACV1.ClusterRoleBinding.schema:
             Self.binding(
                 object,
-                RBACV1.ClusterRoleBinding(underlying: object).roleRef,
-                RBACV1.ClusterRoleBinding(underlying: object).subjects
+                role: RBACV1.ClusterRoleBinding(underlying: object).roleRef,
+                subjects: RBACV1.ClusterRoleBinding(underlying: object).subjects
             )
         default: nil
         }
@@ -46,7 +46,7 @@ struct AccessDescription {
         return out.formatted
     }
 
-    private static func binding(_ object: Message, _ role: RBACV1.RoleRef, _ subjects: [RBACV1.Subject]) -> String {
+    private static func binding(_ object: Message, role: RBACV1.RoleRef, subjects: [RBACV1.Subject]) -> String {
         var out = Self.head(object)
         out.line(0, "Role:")
         out.line(1, "Kind:", role.kind)

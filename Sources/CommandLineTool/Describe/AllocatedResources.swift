@@ -45,8 +45,8 @@ struct AllocatedResources {
     }
 
     /// "100m (5%)": what pods ask for, and its part of what the node has.
-    private func share(_ name: String, _ pods: [CoreV1.Pod], _ amounts: Amounts) -> String {
-        let sum = self.sum(name, pods, amounts)
+    private func share(_ name: String, pods: [CoreV1.Pod], amounts: Amounts) -> String {
+        let sum = self.sum(name, pods: pods, amounts: amounts)
         let whole = self.allocatable[name]?.amount.approximate ?? 0
         // Pods may ask for any amount.
         let percent = whole > 0 ? Int64(exactly: (sum.approximate / whole * 100).rounded(.towardZero)) ?? .max : 0
@@ -54,7 +54,7 @@ struct AllocatedResources {
     }
 
     /// Containers run at once; those before them one after the other.
-    private func sum(_ name: String, _ pods: [CoreV1.Pod], _ amounts: Amounts) -> Quantity {
+    private func sum(_ name: String, pods: [CoreV1.Pod], amounts: Amounts) -> Quantity {
         pods.reduce(Quantity.zero) { total, pod in
             let running = pod.spec.containers.reduce(Quantity.zero) { sum, container in
                 amounts(container.resources)[name].map { sum + $0.amount } ?? sum

@@ -21,11 +21,11 @@ struct ContainerDescription {
             out.line(inner, "Image ID:", status.imageID)
         }
         self.ports(&out, inner)
-        self.lines("Command:", self.container.command, &out, inner)
-        self.lines("Args:", self.container.args, &out, inner)
-        if let status = self.status { self.state(status, &out, inner) }
-        self.resources("Limits:", self.container.resources.limits, &out, inner)
-        self.resources("Requests:", self.container.resources.requests, &out, inner)
+        self.lines("Command:", values: self.container.command, into: &out, level: inner)
+        self.lines("Args:", values: self.container.args, into: &out, level: inner)
+        if let status = self.status { self.state(status, into: &out, level: inner) }
+        self.resources("Limits:", quantities: self.container.resources.limits, into: &out, level: inner)
+        self.resources("Requests:", quantities: self.container.resources.requests, into: &out, level: inner)
         if let probe = self.container.livenessProbe { out.line(inner, "Liveness:", Self.probe(probe)) }
         if let probe = self.container.readinessProbe { out.line(inner, "Readiness:", Self.probe(probe)) }
         if let probe = self.container.startupProbe { out.line(inner, "Startup:", Self.probe(probe)) }
@@ -42,7 +42,7 @@ struct ContainerDescription {
         out.line(level, title.1, host.isEmpty ? "<none>" : host)
     }
 
-    private func lines(_ title: String, _ values: [String], _ out: inout Description, _ level: Int) {
+    private func lines(_ title: String, values: [String], into out: inout Description, level: Int) {
         guard !values.isEmpty else { return }
         out.line(level, title)
         for value in values {
@@ -52,14 +52,16 @@ struct ContainerDescription {
         }
     }
 
-    private func state(_ status: CoreV1.ContainerStatus, _ out: inout Description, _ level: Int) {
-        self.state("State:", status.state, &out, level)
-        if !status.lastState.underlying.isEmpty { self.state("Last State:", status.lastState, &out, level) }
+    private func state(_ status: CoreV1.ContainerStatus, into out: inout Description, level: Int) {
+        self.state("State:", state: status.state, into: &out, level: level)
+        if !status.lastState.underlying.isEmpty {
+            self.state("Last State:", state: status.lastState, into: &out, level: level)
+        }
         out.line(level, "Ready:", status.ready ? "True" : "False")
         out.line(level, "Restart Count:", String(status.restartCount))
     }
 
-    private func state(_ title: String, _ state: CoreV1.ContainerState, _ out: inout Description, _ level: Int) {
+    private func state(_ title: String, state: CoreV1.ContainerState, into out: inout Description, level: Int) {
         if let running = state.running {
             out.line(level, title, "Running")
             out.line(level + 1, "Started:", Describing.date(running.startedAt))
@@ -79,9 +81,9 @@ struct ContainerDescription {
 
     private func resources(
         _ title: String,
-        _ quantities: [String: Resource.Quantity],
-        _ out: inout Description,
-        _ level: Int
+        quantities: [String: Resource.Quantity],
+        into out: inout Description,
+        level: Int
     ) {
         guard !quantities.isEmpty else { return }
         out.line(level, title)

@@ -33,7 +33,7 @@ struct DeploymentDescription {
         out.template(spec.template)
         if !status.conditions.isEmpty {
             let rows = status.conditions.map { [$0.type, $0.status, $0.reason] }
-            out.table("Conditions:", ["Type", "Status", "Reason"], rows)
+            out.table("Conditions:", header: ["Type", "Status", "Reason"], rows: rows)
         }
         let newest = self.sets.filter { $0.metadata.annotations[Self.revision] == metadata.annotations[Self.revision] }
         let old = self.sets.filter { set in !newest.contains { $0.metadata.uid == set.metadata.uid } }

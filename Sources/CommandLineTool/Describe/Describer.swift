@@ -188,6 +188,6 @@ extension Description {
         // kubectl's rule below "Age" is a dash too long.
         let rules = ["----", "------", "----", "----", "-------"]
         let title = ["Type", "Reason", "Age", "From", "Message"]
-        self.table("Events:", title, rows.isEmpty ? [] : [rules] + rows, underlined: false)
+        self.table("Events:", header: title, rows: rows.isEmpty ? [] : [rules] + rows, underlined: false)
     }
 }

@@ -49,8 +49,8 @@ struct Description {
     /// A table with its header underlined.
     mutating func table(
         _ title: String,
-        _ header: [String],
-        _ rows: [[String]],
+        header: [String],
+        rows: [[String]],
         level: Int = 0,
         underlined: Bool = true
     ) {

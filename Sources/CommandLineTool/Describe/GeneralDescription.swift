@@ -17,7 +17,7 @@ struct GeneralDescription {
         if var root = self.object.object {
             let rest = (metadata?.object?.members ?? []).filter { !Self.shownBefore.contains($0.key) }
             root["metadata"] = .object(JSONObject(rest.map { ($0.key, $0.value) }))
-            Self.write(root, 0, &out)
+            Self.write(root, level: 0, into: &out)
         }
         out.events(events)
         return out.formatted
@@ -27,18 +27,18 @@ struct GeneralDescription {
         Dictionary((pairs?.object?.members ?? []).map { ($0.key, $0.value.string ?? "") }) { $1 }
     }
 
-    private static func write(_ object: JSONObject, _ level: Int, _ out: inout Description) {
+    private static func write(_ object: JSONObject, level: Int, into out: inout Description) {
         for member in object.sorted(by: { $0.key < $1.key }) {
             let title = Self.title(member.key) + ":"
             switch member.value {
             case .object(let inner):
                 out.line(level, title)
-                Self.write(inner, level + 1, &out)
+                Self.write(inner, level: level + 1, into: &out)
             case .array(let elements):
                 out.line(level, title)
                 for element in elements {
                     if let inner = element.object {
-                        Self.write(inner, level + 1, &out)
+                        Self.write(inner, level: level + 1, into: &out)
                     } else {
                         out.line(level + 1, Self.text(element))
                     }

@@ -32,11 +32,11 @@ struct NodeDescription {
             return cells.map { $0 + " " } + [condition.message]
         }
         let header = ["Type", "Status", "LastHeartbeatTime", "LastTransitionTime", "Reason", "Message"]
-        out.table("Conditions:", header, conditions)
+        out.table("Conditions:", header: header, rows: conditions)
         out.line(0, "Addresses:")
         for address in self.node.status.addresses { out.line(1, "\(address.type):", address.address) }
-        self.resources("Capacity:", self.node.status.capacity, &out)
-        self.resources("Allocatable:", self.node.status.allocatable, &out)
+        self.resources("Capacity:", quantities: self.node.status.capacity, into: &out)
+        self.resources("Allocatable:", quantities: self.node.status.allocatable, into: &out)
         self.system(&out)
         if !self.node.spec.podCIDR.isEmpty {
             out.line(0, "PodCIDR:", self.node.spec.podCIDR)
@@ -56,7 +56,7 @@ struct NodeDescription {
         out.line(1, "RenewTime:", lease.spec.renewTime.map { Describing.date(seconds: $0.seconds) } ?? unset)
     }
 
-    private func resources(_ title: String, _ quantities: [String: Resource.Quantity], _ out: inout Description) {
+    private func resources(_ title: String, quantities: [String: Resource.Quantity], into out: inout Description) {
         out.line(0, title)
         for (name, quantity) in quantities.sorted(by: { $0.key < $1.key }) {
             out.line(1, "\(name):", quantity.string)

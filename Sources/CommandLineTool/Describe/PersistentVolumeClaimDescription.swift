@@ -15,7 +15,7 @@ struct PersistentVolumeClaimDescription {
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
         out.line(0, "StorageClass:", Describing.storageClass(of: self.claim))
-        out.line(0, "Status:", Describing.phase(status.phase, metadata, self.now))
+        out.line(0, "Status:", Describing.phase(status.phase, metadata: metadata, now: self.now))
         out.line(0, "Volume:", spec.volumeName)
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
@@ -64,7 +64,7 @@ extension Describing {
     }
 
     /// The phase, or for how long the object has been on its way out.
-    static func phase(_ phase: String, _ metadata: MetaV1.ObjectMeta, _ now: Instant) -> String {
+    static func phase(_ phase: String, metadata: MetaV1.ObjectMeta, now: Instant) -> String {
         guard let deleted = metadata.deletionTimestamp else { return phase }
         return "Terminating (lasts \(HumanDuration.age(of: deleted, at: now)))"
     }

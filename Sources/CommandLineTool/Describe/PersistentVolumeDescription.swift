@@ -14,7 +14,7 @@ struct PersistentVolumeDescription {
         out.annotations(metadata.annotations)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
         out.line(0, "StorageClass:", spec.storageClassName)
-        out.line(0, "Status:", Describing.phase(self.volume.status.phase, metadata, self.now))
+        out.line(0, "Status:", Describing.phase(self.volume.status.phase, metadata: metadata, now: self.now))
         out.line(0, "Claim:", spec.claimRef.map { "\($0.namespace)/\($0.name)" } ?? "")
         out.line(0, "Reclaim Policy:", spec.persistentVolumeReclaimPolicy)
         out.line(0, "Access Modes:", Describing.accessModes(spec.accessModes))

@@ -9,14 +9,14 @@ struct PodDescription {
         self.head(&out)
         if !self.pod.spec.initContainers.isEmpty {
             out.line(0, "Init Containers:")
-            self.containers(self.pod.spec.initContainers, self.pod.status.initContainerStatuses, &out)
+            self.containers(self.pod.spec.initContainers, statuses: self.pod.status.initContainerStatuses, into: &out)
         }
         out.line(0, "Containers:")
-        self.containers(self.pod.spec.containers, self.pod.status.containerStatuses, &out)
+        self.containers(self.pod.spec.containers, statuses: self.pod.status.containerStatuses, into: &out)
         if !self.pod.spec.ephemeralContainers.isEmpty {
             out.line(0, "Ephemeral Containers:")
             let containers = self.pod.spec.ephemeralContainers.map(\.container)
-            self.containers(containers, self.pod.status.ephemeralContainerStatuses, &out)
+            self.containers(containers, statuses: self.pod.status.ephemeralContainerStatuses, into: &out)
         }
         self.conditions(&out)
         VolumeDescription.write(self.pod.spec.volumes, &out)
@@ -62,8 +62,8 @@ struct PodDescription {
 
     private func containers(
         _ containers: [CoreV1.Container],
-        _ statuses: [CoreV1.ContainerStatus],
-        _ out: inout Description
+        statuses: [CoreV1.ContainerStatus],
+        into out: inout Description
     ) {
         for container in containers {
             let status = statuses.first { $0.name == container.name }
@@ -74,6 +74,6 @@ struct PodDescription {
     private func conditions(_ out: inout Description) {
         guard !self.pod.status.conditions.isEmpty else { return }
         let rows = self.pod.status.conditions.map { ["\($0.type) ", "\($0.status) "] }
-        out.table("Conditions:", ["Type", "Status"], rows, underlined: false)
+        out.table("Conditions:", header: ["Type", "Status"], rows: rows, underlined: false)
     }
 }

@@ -41,7 +41,9 @@ struct ReplicaSetDescription {
         out.line(0, "Replicas:", "\(self.replicas.current) current / \(self.replicas.desired) desired")
         out.line(0, "Pods Status:", "\(self.pods)")
         out.template(self.template)
-        if !self.conditions.isEmpty { out.table("Conditions:", ["Type", "Status", "Reason"], self.conditions) }
+        if !self.conditions.isEmpty {
+            out.table("Conditions:", header: ["Type", "Status", "Reason"], rows: self.conditions)
+        }
         out.events(events)
         return out.formatted
     }

@@ -17,14 +17,14 @@ struct ServiceAccountDescription {
                 && secret.metadata.annotations["\(Self.account).uid"] == metadata.uid
         }
         out.head(metadata)
-        self.names("Image pull secrets:", self.account.imagePullSecrets.map(\.name), &out)
-        self.names("Mountable secrets:", self.account.secrets.map(\.name), &out)
-        self.names("Tokens:", tokens.map(\.metadata.name), &out)
+        self.names("Image pull secrets:", names: self.account.imagePullSecrets.map(\.name), into: &out)
+        self.names("Mountable secrets:", names: self.account.secrets.map(\.name), into: &out)
+        self.names("Tokens:", names: tokens.map(\.metadata.name), into: &out)
         out.events(events)
         return out.formatted
     }
 
-    private func names(_ title: String, _ names: [String], _ out: inout Description) {
+    private func names(_ title: String, names: [String], into out: inout Description) {
         let lines = names.map { name in
             let isMissing = self.secrets.map { !$0.contains { $0.metadata.name == name } } ?? false
             return isMissing ? "\(name) (not found)" : name

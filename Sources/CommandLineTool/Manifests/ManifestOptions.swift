@@ -42,9 +42,9 @@ struct ManifestOptions: ParsableArguments {
     /// - Parameter namespace: what `--namespace` says, if it is given.
     func requests(
         _ session: Session,
-        _ served: ServedResources,
+        served: ServedResources,
         namespace: String?,
-        _ failures: inout [any Error]
+        failures: inout [any Error]
     ) throws -> [(ServedResource, APIRequest)] {
         let (manifests, broken) = try self.read(served)
         failures += broken

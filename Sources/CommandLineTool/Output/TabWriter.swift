@@ -24,7 +24,7 @@ package struct TabWriter {
             $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
         }
         var widths = lines.map { _ in [Int]() }
-        self.measure(lines, lines.indices, column: 0, &widths, &remembered)
+        self.measure(lines, range: lines.indices, column: 0, widths: &widths, remembered: &remembered)
         return zip(lines, widths).map { cells, widths in
             cells.enumerated().map { index, cell in
                 guard index < widths.count else { return cell }
@@ -35,10 +35,10 @@ package struct TabWriter {
 
     private func measure(
         _ lines: [[String]],
-        _ range: Range<Int>,
+        range: Range<Int>,
         column: Int,
-        _ widths: inout [[Int]],
-        _ remembered: inout [Int]
+        widths: inout [[Int]],
+        remembered: inout [Int]
     ) {
         if column == remembered.count { remembered.append(0) }
         var line = range.lowerBound
@@ -58,7 +58,7 @@ package struct TabWriter {
                 remembered[column] = width
             }
             for block in start..<line { widths[block].append(width) }
-            self.measure(lines, start..<line, column: column + 1, &widths, &remembered)
+            self.measure(lines, range: start..<line, column: column + 1, widths: &widths, remembered: &remembered)
         }
     }
 }

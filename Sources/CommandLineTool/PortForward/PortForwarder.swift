@@ -89,7 +89,7 @@ final class PortForwarder: Sendable {
             await errors.finish()
             let data = try await self.session.open(["streamtype": "data", "port": port, "requestid": request])
             try? await connection.executeThenClose { inbound, outbound in
-                await Self.relay(data, inbound, outbound)
+                await Self.relay(data, from: inbound, to: outbound)
             }
             // What the pod has not been sent yet, it will not miss.
             await data.reset()
@@ -107,8 +107,8 @@ final class PortForwarder: Sendable {
     /// Copies both ways until the pod has sent all, or takes no more.
     private static func relay(
         _ data: SPDYStream,
-        _ inbound: NIOAsyncChannelInboundStream<ByteBuffer>,
-        _ outbound: NIOAsyncChannelOutboundWriter<ByteBuffer>
+        from inbound: NIOAsyncChannelInboundStream<ByteBuffer>,
+        to outbound: NIOAsyncChannelOutboundWriter<ByteBuffer>
     ) async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask {

@@ -43,7 +43,7 @@ final class ProxyHandler: HTTPHandler {
         do {
             try await self.answer(request, response)
         } catch {
-            try? await FileServer.refuse(500, "\(error)", response)
+            try? await FileServer.refuse(500, text: "\(error)", to: response)
         }
     }
 
@@ -55,7 +55,7 @@ final class ProxyHandler: HTTPHandler {
             return try await files.server.answer(below, response)
         }
         guard path.hasPrefix(self.prefix) else {
-            return try await FileServer.refuse(404, "404 page not found", response)
+            return try await FileServer.refuse(404, text: "404 page not found", to: response)
         }
         // The part behind the prefix, which kubectl leaves where it is part of the API's own paths.
         let isOwn = self.prefix.hasPrefix("/api")
@@ -64,7 +64,7 @@ final class ProxyHandler: HTTPHandler {
         if let filter = self.filter,
             !filter.accepts(method: request.head.method, path: judged, authority: request.head.authority)
         {
-            return try await FileServer.refuse(403, "Forbidden", response)
+            return try await FileServer.refuse(403, text: "Forbidden", to: response)
         }
         var request = request
         if let token = self.configuration.token, request.head.headers.first("authorization") == nil {

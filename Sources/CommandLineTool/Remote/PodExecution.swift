@@ -9,11 +9,11 @@ struct PodExecution: Sendable {
 
     /// - Throws: `CommandError` when nothing runs in the pod any more.
     init(
-        _ pod: CoreV1.Pod,
+        pod: CoreV1.Pod,
         container: String?,
-        _ command: [String],
+        command: [String],
         quiet: Bool = false,
-        _ session: Session
+        session: Session
     ) throws {
         let phase = pod.status.phase
         guard phase != "Succeeded", phase != "Failed" else {

@@ -20,18 +20,18 @@ struct PodTarget: Sendable {
     init(_ name: String, _ session: Session) async throws {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         switch parts.count {
-        case 1: try await self.init("pods", name, session)
+        case 1: try await self.init(kind: "pods", name: name, session: session)
         case 2 where parts.contains(""):
             throw CommandError(
                 "arguments in resource/name form must have a single resource and name"
             )
-        case 2: try await self.init(parts[0], parts[1], session)
+        case 2: try await self.init(kind: parts[0], name: parts[1], session: session)
         default: throw CommandError("arguments in resource/name form may not have more than one slash")
         }
     }
 
     /// Reads the object of a kind and a name.
-    init(_ kind: String, _ name: String, _ session: Session) async throws {
+    init(kind: String, name: String, session: Session) async throws {
         let resource = try ServedResources.builtIn.resource(named: kind)
         self.init(resource: resource, object: try await session.get(resource, name))
     }

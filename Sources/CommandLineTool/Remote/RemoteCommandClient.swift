@@ -66,17 +66,17 @@ struct RemoteCommandClient: Sendable {
 
     private func resize(_ socket: WebSocketConnection, _ channels: ChannelProtocol) async {
         let changes = await UnixSignalsSequence(trapping: .sigwinch)
-        for size in self.sizes { await Self.tell(size, socket, channels) }
+        for size in self.sizes { await Self.tell(size, to: socket, channels: channels) }
         for await _ in changes {
             guard let size = Terminal.size(of: LocalStreams.output) else { return }
-            await Self.tell(size, socket, channels)
+            await Self.tell(size, to: socket, channels: channels)
         }
     }
 
     private static func tell(
         _ size: Terminal.Size,
-        _ socket: WebSocketConnection,
-        _ channels: ChannelProtocol
+        to socket: WebSocketConnection,
+        channels: ChannelProtocol
     ) async {
         let text = ByteBuffer(string: "{\"Width\":\(size.columns),\"Height\":\(size.rows)}\n")
         let channel = ChannelProtocol.Channel.resize.rawValue

@@ -16,7 +16,7 @@ struct RolloutPauseCommand: SessionCommand {
                 throw CommandError("\(workload.quoted) pausing is not supported")
             }
             guard !isPaused else { throw CommandError("\(workload.quoted) is already paused") }
-            try await session.patch(workload, .strategicMerge, ["spec": ["paused": true]])
+            try await session.patch(workload, type: .strategicMerge, patch: ["spec": ["paused": true]])
             session.terminal.write("\(workload.name) paused\n")
         }
     }
@@ -34,7 +34,7 @@ struct RolloutResumeCommand: SessionCommand {
                 throw CommandError("\(workload.quoted) resuming is not supported")
             }
             guard isPaused else { throw CommandError("\(workload.quoted) is not paused") }
-            try await session.patch(workload, .strategicMerge, ["spec": ["paused": nil]])
+            try await session.patch(workload, type: .strategicMerge, patch: ["spec": ["paused": nil]])
             session.terminal.write("\(workload.name) resumed\n")
         }
     }
@@ -59,7 +59,7 @@ struct RolloutRestartCommand: SessionCommand {
                 throw CommandError("\(workload.quoted) can't restart paused deployment (run rollout resume first)")
             }
             let patch: JSONValue = ["spec": ["template": ["metadata": ["annotations": annotations]]]]
-            try await session.patch(workload, .strategicMerge, patch)
+            try await session.patch(workload, type: .strategicMerge, patch: patch)
             session.terminal.write("\(workload.name) restarted\n")
         }
     }

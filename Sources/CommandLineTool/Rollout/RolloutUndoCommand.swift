@@ -39,7 +39,11 @@ struct RolloutUndoCommand: SessionCommand {
                 return session.terminal.write("\(workload.name) \(text)\n")
             }
             let value = try JSONParser.parse(template.json())
-            try await session.patch(workload, .json, [["op": "replace", "path": "/spec/template", "value": value]])
+            try await session.patch(
+                workload,
+                type: .json,
+                patch: [["op": "replace", "path": "/spec/template", "value": value]]
+            )
             session.terminal.write("\(workload.name) rolled back\n")
         }
     }

@@ -69,9 +69,15 @@ struct RolloutTargets: ParsableArguments {
 
 extension Session {
     /// Changes a workload by a patch.
-    func patch(_ workload: RolloutWorkload, _ type: PatchType, _ patch: JSONValue) async throws {
+    func patch(_ workload: RolloutWorkload, type: PatchType, patch: JSONValue) async throws {
         let (resource, metadata) = (workload.resource.groupVersionResource, workload.object.objectMeta)
         let namespace = metadata.namespace.nonEmpty
-        _ = try await self.client.patch(resource, namespace: namespace, name: metadata.name, type, patch.encoded)
+        _ = try await self.client.patch(
+            resource,
+            namespace: namespace,
+            name: metadata.name,
+            type: type,
+            bytes: patch.encoded
+        )
     }
 }

@@ -28,17 +28,19 @@ package struct CronJobController: Controller {
         let jobs = world.list(BatchV1.Job.self, by: .owner, cron.metadata.uid)
         var result = Reconciliation()
         var updated = cron
-        self.updateActive(&updated, jobs, &result)
+        self.updateActive(&updated, jobs: jobs, into: &result)
         result.writes = self.cleanUp(cron, jobs)
         let schedule = CronSchedule(cron.spec.schedule)
         let zone = schedule?.timeZone ?? cron.spec.timeZone
         if let offset = Self.offset(zone) {
             // What is due while suspended is passed over.
-            if !(cron.spec.suspend ?? false) { self.run(&updated, jobs, schedule, offset, &result, now: now) }
+            if !(cron.spec.suspend ?? false) {
+                self.run(&updated, jobs: jobs, schedule: schedule, offset: offset, into: &result, now: now)
+            }
         } else {
             let name = zone ?? ""
             let message = "invalid timeZone: \(GoSyntax.quoted(name)): unknown time zone \(name)"
-            result.events.append(EventNote(cron, .warning, reason: "UnknownTimeZone", message))
+            result.events.append(EventNote(object: cron, type: .warning, reason: "UnknownTimeZone", message: message))
         }
         if updated.status != cron.status { result.writes.append(.updateStatus(updated).tolerating(.notFound)) }
         return result
@@ -46,26 +48,30 @@ package struct CronJobController: Controller {
 
     private func run(
         _ cron: inout BatchV1.CronJob,
-        _ jobs: [BatchV1.Job],
-        _ schedule: CronSchedule?,
-        _ offset: (Instant) -> Duration,
-        _ result: inout Reconciliation,
+        jobs: [BatchV1.Job],
+        schedule: CronSchedule?,
+        offset: (Instant) -> Duration,
+        into result: inout Reconciliation,
         now: Instant
     ) {
         let text = cron.spec.schedule
         guard let schedule else {
             let problem = CronSchedule.problem(in: text) ?? ""
             let message = "unparseable schedule: \(GoSyntax.quoted(text)) : \(problem)"
-            return result.events.append(EventNote(cron, .warning, reason: "UnparseableSchedule", message))
+            return result.events.append(
+                EventNote(object: cron, type: .warning, reason: "UnparseableSchedule", message: message)
+            )
         }
         if schedule.timeZone != nil {
             let link = "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"
             let message =
                 "CRON_TZ or TZ used in schedule \(GoSyntax.quoted(text)) is not officially supported, "
                 + "see \(link) for more details"
-            result.events.append(EventNote(cron, .warning, reason: "UnsupportedSchedule", message))
+            result.events.append(
+                EventNote(object: cron, type: .warning, reason: "UnsupportedSchedule", message: message)
+            )
         }
-        guard let due = self.due(cron, schedule, offset, &result, now: now) else { return }
+        guard let due = self.due(cron, schedule: schedule, offset: offset, into: &result, now: now) else { return }
         let name = "\(cron.metadata.name)-\(due.secondsSinceEpoch / 60)"
         guard !jobs.contains(where: { $0.metadata.name == name }) else {
             cron.status.lastScheduleTime = MetaV1.Time(due)
@@ -74,15 +80,21 @@ package struct CronJobController: Controller {
         let running = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }
         if cron.spec.concurrencyPolicy == "Forbid", !running.isEmpty {
             let message = "Not starting job because prior execution is running and concurrency policy is Forbid"
-            result.events.append(EventNote(cron, .normal, reason: "JobAlreadyActive", message))
+            result.events.append(EventNote(object: cron, type: .normal, reason: "JobAlreadyActive", message: message))
             return
         }
         if cron.spec.concurrencyPolicy == "Replace" {
             result.writes += running.map { Self.delete($0, of: cron) }
             cron.status.active = []
         }
-        let created = EventNote(cron, .normal, reason: "SuccessfulCreate", "Created job \(name)")
-        let failed = EventNote(cron, .warning, reason: "FailedCreate", "Error creating job: ", suffix: .error)
+        let created = EventNote(object: cron, type: .normal, reason: "SuccessfulCreate", message: "Created job \(name)")
+        let failed = EventNote(
+            object: cron,
+            type: .warning,
+            reason: "FailedCreate",
+            message: "Error creating job: ",
+            suffix: .error
+        )
         let job = Self.job(of: cron, name: name, due: due, offset: offset(due))
         result.writes.append(.create(job, onSuccess: created, onFailure: failed).tolerating(.alreadyExists))
         cron.status.lastScheduleTime = MetaV1.Time(due)
@@ -91,9 +103,9 @@ package struct CronJobController: Controller {
     /// The latest moment up to now at which a job was to run and has not. Those before it are passed over.
     private func due(
         _ cron: BatchV1.CronJob,
-        _ schedule: CronSchedule,
-        _ offset: (Instant) -> Duration,
-        _ result: inout Reconciliation,
+        schedule: CronSchedule,
+        offset: (Instant) -> Duration,
+        into result: inout Reconciliation,
         now: Instant
     ) -> Instant? {
         let last = (cron.status.lastScheduleTime ?? cron.metadata.creationTimestamp).instant
@@ -102,7 +114,7 @@ package struct CronJobController: Controller {
         guard let first = schedule.next(after: start, offset: offset) else {
             let problem = "time difference between two schedules is less than 1 second"
             let message = "invalid schedule: \(cron.spec.schedule) : \(problem)"
-            result.events.append(EventNote(cron, .warning, reason: "InvalidSchedule", message))
+            result.events.append(EventNote(object: cron, type: .warning, reason: "InvalidSchedule", message: message))
             return nil
         }
         guard first <= now else {
@@ -117,24 +129,28 @@ package struct CronJobController: Controller {
         if (now - max(first, deadline ?? first)) / (second - first) >= Double(Self.missedMax) {
             let message =
                 "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew"
-            result.events.append(EventNote(cron, .warning, reason: "TooManyMissedTimes", message))
+            result.events.append(
+                EventNote(object: cron, type: .warning, reason: "TooManyMissedTimes", message: message)
+            )
         }
         return due
     }
 
     private func updateActive(
         _ cron: inout BatchV1.CronJob,
-        _ jobs: [BatchV1.Job],
-        _ result: inout Reconciliation
+        jobs: [BatchV1.Job],
+        into result: inout Reconciliation
     ) {
         for reference in cron.status.active {
             let job = jobs.first { $0.metadata.uid == reference.uid }
             if let end = job?.status.end {
                 let message = "Saw completed job: \(reference.name), condition: \(end.type)"
-                result.events.append(EventNote(cron, .normal, reason: "SawCompletedJob", message))
+                result.events.append(
+                    EventNote(object: cron, type: .normal, reason: "SawCompletedJob", message: message)
+                )
             } else if job == nil {
                 let message = "Active job went missing: \(reference.name)"
-                result.events.append(EventNote(cron, .normal, reason: "MissingJob", message))
+                result.events.append(EventNote(object: cron, type: .normal, reason: "MissingJob", message: message))
             }
         }
         cron.status.active = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }.map { job in
@@ -164,7 +180,7 @@ package struct CronJobController: Controller {
 
     private static func delete(_ job: BatchV1.Job, of cron: BatchV1.CronJob) -> Write {
         let message = "Deleted job \(job.metadata.name)"
-        let event = EventNote(cron, .normal, reason: "SuccessfulDelete", message)
+        let event = EventNote(object: cron, type: .normal, reason: "SuccessfulDelete", message: message)
         return .delete(job, propagation: .background, onSuccess: event)
     }
 

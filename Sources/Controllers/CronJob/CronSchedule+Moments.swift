@@ -13,7 +13,7 @@ extension CronSchedule {
             let end = instant + .seconds(5 * 366 * 86_400)
             while moment < end {
                 let time = CivilTime(secondsSinceEpoch: (moment + offset(moment)).secondsSinceEpoch)
-                if !months.values.contains(time.month) || !Self.includes(time, days, weekdays) {
+                if !months.values.contains(time.month) || !Self.includes(time, days: days, weekdays: weekdays) {
                     // On to the next midnight.
                     moment = moment + .seconds(86_400 - time.secondOfDay)
                 } else if !hours.values.contains(time.hour) {
@@ -49,7 +49,7 @@ extension CronSchedule {
     }
 
     /// True if the day matches the schedule. If both day of month and day of week are restricted, either may match.
-    private static func includes(_ time: CivilTime, _ days: Field, _ weekdays: Field) -> Bool {
+    private static func includes(_ time: CivilTime, days: Field, weekdays: Field) -> Bool {
         let isDay = days.values.contains(time.day)
         let isWeekday = weekdays.values.contains(time.weekday)
         return days.isAny || weekdays.isAny ? isDay && isWeekday : isDay || isWeekday

@@ -158,13 +158,28 @@ struct DaemonPlan {
         DaemonPlacement.bind(&pod, to: node)
         return .create(
             pod,
-            onSuccess: EventNote(self.set, .normal, reason: "SuccessfulCreate", "Created pod: ", suffix: .name),
-            onFailure: EventNote(self.set, .warning, reason: "FailedCreate", "Error creating: ", suffix: .error)
+            onSuccess: EventNote(
+                object: self.set,
+                type: .normal,
+                reason: "SuccessfulCreate",
+                message: "Created pod: ",
+                suffix: .name
+            ),
+            onFailure: EventNote(
+                object: self.set,
+                type: .warning,
+                reason: "FailedCreate",
+                message: "Error creating: ",
+                suffix: .error
+            )
         )
     }
 
     private func delete(_ pod: CoreV1.Pod) -> Write {
         let message = "Deleted pod: \(pod.metadata.name)"
-        return .delete(pod, onSuccess: EventNote(self.set, .normal, reason: "SuccessfulDelete", message))
+        return .delete(
+            pod,
+            onSuccess: EventNote(object: self.set, type: .normal, reason: "SuccessfulDelete", message: message)
+        )
     }
 }

@@ -58,7 +58,7 @@ package struct DaemonSetController: Controller {
         where now >= pod.metadata.creationTimestamp.instant.happened(by: now) + Self.failureDelay {
             let message =
                 "Found failed daemon pod \(ObjectKey(pod.metadata)) on node \(pod.spec.nodeName), will try to kill it"
-            result.events.append(EventNote(set, .warning, reason: "FailedDaemonPod", message))
+            result.events.append(EventNote(object: set, type: .warning, reason: "FailedDaemonPod", message: message))
             result.writes.append(.delete(pod))
         }
         if result.writes.isEmpty { result.writes = plan.updates }

@@ -30,16 +30,16 @@ extension Rollout {
         let size = self.newReplicas
         set.spec.replicas = Int32(clamping: size)
         let scaled = EventNote(
-            self.deployment,
-            .normal,
+            object: self.deployment,
+            type: .normal,
             reason: "ScalingReplicaSet",
-            "Scaled up replica set \(name) from 0 to \(size)"
+            message: "Scaled up replica set \(name) from 0 to \(size)"
         )
         let failed = EventNote(
-            self.deployment,
-            .warning,
+            object: self.deployment,
+            type: .warning,
             reason: "ReplicaSetCreateError",
-            "Failed to create new replica set \"\(name)\": ",
+            message: "Failed to create new replica set \"\(name)\": ",
             suffix: .error
         )
         return .create(.create(set, onSuccess: size > 0 ? scaled : nil, onFailure: failed), name: name)

@@ -108,7 +108,7 @@ extension Rollout {
         guard size != current else { return .update(resized) }
         let direction = size > current ? "up" : "down"
         let message = "Scaled \(direction) replica set \(set.metadata.name) from \(current) to \(size)"
-        let event = EventNote(self.deployment, .normal, reason: "ScalingReplicaSet", message)
+        let event = EventNote(object: self.deployment, type: .normal, reason: "ScalingReplicaSet", message: message)
         return Write(.update(resized.underlying), onSuccess: event)
     }
 

@@ -22,7 +22,7 @@ extension Rollout {
         guard self.tracksProgress else { return nil }
         var status = self.deployment.status
         let message = "Failed to create new replica set \"\(name)\": \(failure)"
-        status.set("Progressing", "False", "ReplicaSetCreateError", message, now: now)
+        status.set("Progressing", value: "False", reason: "ReplicaSetCreateError", message: message, now: now)
         return status == self.deployment.status ? nil : status
     }
 
@@ -43,17 +43,17 @@ extension Rollout {
         if Int(status.availableReplicas) >= self.desired - self.maxUnavailable {
             status.set(
                 "Available",
-                "True",
-                "MinimumReplicasAvailable",
-                "Deployment has minimum availability.",
+                value: "True",
+                reason: "MinimumReplicasAvailable",
+                message: "Deployment has minimum availability.",
                 now: now
             )
         } else {
             status.set(
                 "Available",
-                "False",
-                "MinimumReplicasUnavailable",
-                "Deployment does not have minimum availability.",
+                value: "False",
+                reason: "MinimumReplicasUnavailable",
+                message: "Deployment does not have minimum availability.",
                 now: now
             )
         }
@@ -83,7 +83,13 @@ extension Rollout {
     /// While paused, no deadline runs.
     private func setPaused(_ status: inout AppsV1.DeploymentStatus, now: Instant) {
         guard self.tracksProgress, status.condition("Progressing")?.reason != "DeploymentPaused" else { return }
-        status.set("Progressing", "Unknown", "DeploymentPaused", "Deployment is paused", now: now)
+        status.set(
+            "Progressing",
+            value: "Unknown",
+            reason: "DeploymentPaused",
+            message: "Deployment is paused",
+            now: now
+        )
     }
 
     private func setProgress(_ status: inout AppsV1.DeploymentStatus, created: String?, now: Instant) {
@@ -94,10 +100,16 @@ extension Rollout {
         let current = status.condition("Progressing")
         if let created {
             let message = "Created new replica set \"\(created)\""
-            return status.set("Progressing", "True", "NewReplicaSetCreated", message, now: now)
+            return status.set("Progressing", value: "True", reason: "NewReplicaSetCreated", message: message, now: now)
         }
         if current?.reason == "DeploymentPaused" {
-            return status.set("Progressing", "Unknown", "DeploymentResumed", "Deployment is resumed", now: now)
+            return status.set(
+                "Progressing",
+                value: "Unknown",
+                reason: "DeploymentResumed",
+                message: "Deployment is resumed",
+                now: now
+            )
         }
         // A rollout that is done is not begun again by a change of size or a pod's crash.
         if current?.reason == "NewReplicaSetAvailable", status.replicas == status.updatedReplicas { return }
@@ -106,17 +118,30 @@ extension Rollout {
             ?? "Deployment \"\(self.deployment.metadata.name)\""
         if self.isComplete(status) {
             let message = "\(subject) has successfully progressed."
-            return status.set("Progressing", "True", "NewReplicaSetAvailable", message, now: now)
+            return status.set(
+                "Progressing",
+                value: "True",
+                reason: "NewReplicaSetAvailable",
+                message: message,
+                now: now
+            )
         }
         if self.hasProgressed(to: status) {
             let message = "\(subject) is progressing."
-            status.set("Progressing", "True", "ReplicaSetUpdated", message, now: now, isNews: true)
+            status.set(
+                "Progressing",
+                value: "True",
+                reason: "ReplicaSetUpdated",
+                message: message,
+                now: now,
+                isNews: true
+            )
         } else if current == nil, let newSet = self.newSet {
             let message = "Found new replica set \"\(newSet.metadata.name)\""
-            status.set("Progressing", "True", "FoundNewReplicaSet", message, now: now)
+            status.set("Progressing", value: "True", reason: "FoundNewReplicaSet", message: message, now: now)
         } else if let deadline = self.progressDeadline(status), now >= deadline {
             let message = "\(subject) has timed out progressing."
-            status.set("Progressing", "False", "ProgressDeadlineExceeded", message, now: now)
+            status.set("Progressing", value: "False", reason: "ProgressDeadlineExceeded", message: message, now: now)
         }
     }
 
@@ -151,9 +176,9 @@ extension AppsV1.DeploymentStatus {
     /// Sets a condition; its times change only when it says something new, or when `isNews`.
     fileprivate mutating func set(
         _ type: String,
-        _ value: String,
-        _ reason: String,
-        _ message: String,
+        value: String,
+        reason: String,
+        message: String,
         now: Instant,
         isNews: Bool = false
     ) {

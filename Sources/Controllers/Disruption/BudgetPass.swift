@@ -24,20 +24,27 @@ struct BudgetPass {
         var result = Reconciliation()
         result.events = self.events
         if self.pods.isEmpty {
-            result.events.append(EventNote(self.budget, .normal, reason: "NoPods", "No matching pods found"))
+            result.events.append(
+                EventNote(object: self.budget, type: .normal, reason: "NoPods", message: "No matching pods found")
+            )
         }
         var updated = self.budget
         if let failure = scale.failure {
             let message = "Failed to calculate the number of expected pods: \(failure)"
             result.events.append(
-                EventNote(self.budget, .warning, reason: "CalculateExpectedPodCountFailed", message)
+                EventNote(
+                    object: self.budget,
+                    type: .warning,
+                    reason: "CalculateExpectedPodCountFailed",
+                    message: message
+                )
             )
             // Nobody is evicted by numbers that may be wrong.
             updated.status.disruptionsAllowed = 0
             updated.status.setCondition(false, reason: "SyncFailed", failure, now: self.now)
         } else {
             if scale.hasUnmanagedPods { result.events.append(self.unmanagedPods) }
-            self.count(scale, &updated.status, &result)
+            self.count(scale, status: &updated.status, into: &result)
         }
         if updated.status != self.budget.status {
             result.writes = [.updateStatus(updated).tolerating(.notFound)]
@@ -47,8 +54,8 @@ struct BudgetPass {
 
     private func count(
         _ scale: PodScale,
-        _ status: inout PolicyV1.PodDisruptionBudgetStatus,
-        _ result: inout Reconciliation
+        status: inout PolicyV1.PodDisruptionBudgetStatus,
+        into result: inout Reconciliation
     ) {
         let disrupted = self.disruptedPods(&result)
         let healthy = self.pods.count { pod in
@@ -87,7 +94,7 @@ struct BudgetPass {
                 // Kubernetes names the namespace twice, and not the budget.
                 let namespace = self.budget.metadata.namespace
                 let message = "Pod was expected by PDB \(namespace)/\(namespace) to be deleted but it wasn't"
-                result.events.append(EventNote(pod, .warning, reason: "NotDeleted", message))
+                result.events.append(EventNote(object: pod, type: .warning, reason: "NotDeleted", message: message))
             }
         }
         return disrupted
@@ -96,10 +103,11 @@ struct BudgetPass {
     private var unmanagedPods: EventNote {
         let selector = self.budget.spec.selector ?? MetaV1.LabelSelector()
         return EventNote(
-            self.budget,
-            .warning,
+            object: self.budget,
+            type: .warning,
             reason: "UnmanagedPods",
-            "Pods selected by this PodDisruptionBudget (selector: \(GoSyntax.printed(selector))) were found to be "
+            message:
+                "Pods selected by this PodDisruptionBudget (selector: \(GoSyntax.printed(selector))) were found to be "
                 + "unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in "
                 + "undefined behavior. To account for these pods please set \".spec.minAvailable\" field of the PDB "
                 + "to an integer value."

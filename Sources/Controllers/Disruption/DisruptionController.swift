@@ -63,7 +63,7 @@ package struct DisruptionController: Controller {
             let message =
                 "Pod \"\(pod.metadata.namespace)\"/\"\(pod.metadata.name)\" matches multiple PodDisruptionBudgets.  "
                 + "Chose \"\(name)\" arbitrarily."
-            return EventNote(pod, .warning, reason: "MultiplePodDisruptionBudgets", message)
+            return EventNote(object: pod, type: .warning, reason: "MultiplePodDisruptionBudgets", message: message)
         }
     }
 }

@@ -62,27 +62,28 @@ struct PodScale {
         _ namespace: String,
         _ world: borrowing World
     ) -> (uid: String, size: Int)? {
-        if let set = Self.owner(AppsV1.ReplicaSet.self, reference, namespace, world) {
+        if let set = Self.owner(AppsV1.ReplicaSet.self, reference: reference, namespace: namespace, in: world) {
             if let parent = set.metadata.controllerReference,
-                let deployment = Self.owner(AppsV1.Deployment.self, parent, namespace, world)
+                let deployment = Self.owner(AppsV1.Deployment.self, reference: parent, namespace: namespace, in: world)
             {
                 return (parent.uid, Int(deployment.spec.replicas ?? 1))
             }
             return (reference.uid, set.replicas)
         }
-        if let set = Self.owner(AppsV1.StatefulSet.self, reference, namespace, world) {
+        if let set = Self.owner(AppsV1.StatefulSet.self, reference: reference, namespace: namespace, in: world) {
             return (reference.uid, Int(set.spec.replicas ?? 1))
         }
-        return Self.owner(CoreV1.ReplicationController.self, reference, namespace, world).map {
+        return Self.owner(CoreV1.ReplicationController.self, reference: reference, namespace: namespace, in: world).map
+        {
             (reference.uid, $0.replicas)
         }
     }
 
     private static func owner<T: TypedMessage>(
         _ type: T.Type,
-        _ reference: MetaV1.OwnerReference,
-        _ namespace: String,
-        _ world: borrowing World
+        reference: MetaV1.OwnerReference,
+        namespace: String,
+        in world: borrowing World
     ) -> T? {
         guard reference.isOwner(ofKind: T.self) else { return nil }
         let owner = world.get(T.self, ObjectKey(namespace: namespace, name: reference.name))

@@ -98,7 +98,9 @@ package struct EndpointSliceMirroringController: Controller {
             let message =
                 "A max of \(Self.addressesMax) addresses can be mirrored to EndpointSlices per Endpoints subset. "
                 + "\(skipped) addresses were skipped"
-            result.events.append(EventNote(endpoints, .warning, reason: "TooManyAddressesToMirror", message))
+            result.events.append(
+                EventNote(object: endpoints, type: .warning, reason: "TooManyAddressesToMirror", message: message)
+            )
         }
         return groups
     }

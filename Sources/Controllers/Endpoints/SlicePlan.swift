@@ -23,16 +23,16 @@ struct SlicePlan {
             let type = isIPv6 ? "IPv6" : "IPv4"
             let fitting = remaining.filter { $0.addressType == type && $0.ports.map(\.asPort).sorted() == ports }
             remaining.removeAll { slice in fitting.contains { $0.metadata.uid == slice.metadata.uid } }
-            writes += self.fill(fitting, members, ports, type)
+            writes += self.fill(fitting, members: members, ports: ports, addressType: type)
         }
         return writes + remaining.map { .delete($0) }
     }
 
     private func fill(
         _ slices: [DiscoveryV1.EndpointSlice],
-        _ members: [PodEndpoint],
-        _ ports: [PodEndpoint.Port],
-        _ addressType: String
+        members: [PodEndpoint],
+        ports: [PodEndpoint.Port],
+        addressType: String
     ) -> [Write] {
         var unplaced = Dictionary(members.map { ($0.target.uid, $0) }, uniquingKeysWith: { first, _ in first })
         var contents = slices.map { slice -> [PodEndpoint] in
@@ -51,11 +51,16 @@ struct SlicePlan {
                 writes.append(.delete(slice))
                 continue
             }
-            let updated = self.slice(slice, contents[place], ports, addressType)
+            let updated = self.slice(slice, endpoints: contents[place], ports: ports, addressType: addressType)
             if updated != slice { writes.append(.update(updated).tolerating(.notFound)) }
         }
         while !rest.isEmpty || (slices.isEmpty && writes.isEmpty) {
-            let made = self.slice(nil, Array(rest.prefix(Self.endpointsMax)), ports, addressType)
+            let made = self.slice(
+                nil,
+                endpoints: Array(rest.prefix(Self.endpointsMax)),
+                ports: ports,
+                addressType: addressType
+            )
             writes.append(.create(made))
             rest = rest.dropFirst(Self.endpointsMax)
         }
@@ -64,9 +69,9 @@ struct SlicePlan {
 
     private func slice(
         _ present: DiscoveryV1.EndpointSlice?,
-        _ endpoints: [PodEndpoint],
-        _ ports: [PodEndpoint.Port],
-        _ addressType: String
+        endpoints: [PodEndpoint],
+        ports: [PodEndpoint.Port],
+        addressType: String
     ) -> DiscoveryV1.EndpointSlice {
         var slice = present ?? DiscoveryV1.EndpointSlice()
         slice.metadata.namespace = self.service.metadata.namespace

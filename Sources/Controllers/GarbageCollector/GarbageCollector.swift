@@ -28,14 +28,14 @@ package struct GarbageCollector: Controller {
 
     package var watches: [Watch<GarbageKey>] {
         self.graph.builtIn.map { resource in
-            Watch(resource, indexes: [.owner]) { self.work(resource, $0, $1) }
-        } + [.custom(indexes: [.owner]) { self.work($0, $1, $2) }]
+            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }
+        } + [.custom(indexes: [.owner]) { self.work($0, change: $1, in: $2) }]
     }
 
     private func work(
         _ resource: GroupVersionResource,
-        _ change: ObjectChange,
-        _ world: borrowing World
+        change: ObjectChange,
+        in world: borrowing World
     ) -> [GarbageKey] {
         let metadata = change.metadata
         if change.new != nil {
@@ -117,7 +117,7 @@ package struct GarbageCollector: Controller {
             "[\(reference.apiVersion)/\(reference.kind), namespace: \(metadata.namespace), name: \(reference.name), "
             + "uid: \(reference.uid)]"
         let message = "ownerRef \(owner) does not exist in namespace \"\(metadata.namespace)\""
-        return EventNote(object, .warning, reason: "OwnerRefInvalidNamespace", message)
+        return EventNote(object: object, type: .warning, reason: "OwnerRefInvalidNamespace", message: message)
     }
 
     /// Deletes an object without owners; while one remains, takes out the references to those that are gone, or that

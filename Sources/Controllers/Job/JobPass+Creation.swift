@@ -17,8 +17,20 @@ extension JobPass {
         if let index { self.mark(&pod, index: index) }
         return .create(
             pod,
-            onSuccess: EventNote(self.job, .normal, reason: "SuccessfulCreate", "Created pod: ", suffix: .name),
-            onFailure: EventNote(self.job, .warning, reason: "FailedCreate", "Error creating: ", suffix: .error)
+            onSuccess: EventNote(
+                object: self.job,
+                type: .normal,
+                reason: "SuccessfulCreate",
+                message: "Created pod: ",
+                suffix: .name
+            ),
+            onFailure: EventNote(
+                object: self.job,
+                type: .warning,
+                reason: "FailedCreate",
+                message: "Error creating: ",
+                suffix: .error
+            )
         )
     }
 

@@ -142,13 +142,29 @@ struct JobPass {
         if self.isSuspended {
             self.dismiss(self.pods.active)
             guard !wasSuspended else { return }
-            self.updated.status.set("Suspended", "True", "JobSuspended", "Job suspended", now: self.now)
-            self.result.events.append(EventNote(self.job, .normal, reason: "Suspended", "Job suspended"))
+            self.updated.status.set(
+                "Suspended",
+                value: "True",
+                reason: "JobSuspended",
+                message: "Job suspended",
+                now: self.now
+            )
+            self.result.events.append(
+                EventNote(object: self.job, type: .normal, reason: "Suspended", message: "Job suspended")
+            )
         } else if wasSuspended {
             // The deadline is about the time since then.
             self.updated.status.startTime = MetaV1.Time(self.now)
-            self.updated.status.set("Suspended", "False", "JobResumed", "Job resumed", now: self.now)
-            self.result.events.append(EventNote(self.job, .normal, reason: "Resumed", "Job resumed"))
+            self.updated.status.set(
+                "Suspended",
+                value: "False",
+                reason: "JobResumed",
+                message: "Job resumed",
+                now: self.now
+            )
+            self.result.events.append(
+                EventNote(object: self.job, type: .normal, reason: "Resumed", message: "Job resumed")
+            )
         }
     }
 
@@ -161,7 +177,10 @@ struct JobPass {
     private mutating func delete(_ pods: [CoreV1.Pod]) {
         self.deletions += pods.map { pod in
             let message = "Deleted pod: \(pod.metadata.name)"
-            return .delete(pod, onSuccess: EventNote(self.job, .normal, reason: "SuccessfulDelete", message))
+            return .delete(
+                pod,
+                onSuccess: EventNote(object: self.job, type: .normal, reason: "SuccessfulDelete", message: message)
+            )
         }
     }
 
@@ -177,7 +196,13 @@ struct JobPass {
     /// - Parameter outcome: how the job ends, if that is decided. It is over when no pod is left and all are counted.
     mutating func finish(_ outcome: JobOutcome?) {
         if let outcome {
-            self.updated.status.set(outcome.interimType, "True", outcome.reason, outcome.message, now: self.now)
+            self.updated.status.set(
+                outcome.interimType,
+                value: "True",
+                reason: outcome.reason,
+                message: outcome.message,
+                now: self.now
+            )
             if outcome.isSuccess { self.dismiss(self.pods.active) } else { self.delete(self.pods.active) }
         }
         let releases = self.release(outcome)
@@ -221,15 +246,27 @@ struct JobPass {
     }
 
     private mutating func end(_ outcome: JobOutcome) {
-        self.updated.status.set(outcome.finalType, "True", outcome.reason, outcome.message, now: self.now)
+        self.updated.status.set(
+            outcome.finalType,
+            value: "True",
+            reason: outcome.reason,
+            message: outcome.message,
+            now: self.now
+        )
         guard outcome.isSuccess else {
-            return self.result.events.append(EventNote(self.job, .warning, reason: outcome.reason, outcome.message))
+            return self.result.events.append(
+                EventNote(object: self.job, type: .warning, reason: outcome.reason, message: outcome.message)
+            )
         }
         self.updated.status.completionTime = MetaV1.Time(self.now)
         if let completions = self.job.spec.completions, self.updated.status.succeeded > completions {
             let message = "Too many succeeded pods running after completion count reached"
-            self.result.events.append(EventNote(self.job, .warning, reason: "TooManySucceededPods", message))
+            self.result.events.append(
+                EventNote(object: self.job, type: .warning, reason: "TooManySucceededPods", message: message)
+            )
         }
-        self.result.events.append(EventNote(self.job, .normal, reason: "Completed", "Job completed"))
+        self.result.events.append(
+            EventNote(object: self.job, type: .normal, reason: "Completed", message: "Job completed")
+        )
     }
 }

@@ -9,7 +9,7 @@ extension BatchV1.JobStatus {
     }
 
     /// Sets a condition; its times change only when it says something new.
-    mutating func set(_ type: String, _ value: String, _ reason: String, _ message: String, now: Instant) {
+    mutating func set(_ type: String, value: String, reason: String, message: String, now: Instant) {
         var conditions = self.conditions
         let place = conditions.firstIndex { $0.type == type }
         var condition = place.map { conditions[$0] } ?? BatchV1.JobCondition { $0.type = type }

@@ -33,10 +33,10 @@ package struct NodeIPAMController: Controller {
             guard let part = self.pool.free(taken: taken) else {
                 result.events.append(
                     EventNote(
-                        node,
-                        .normal,
+                        object: node,
+                        type: .normal,
                         reason: "CIDRNotAvailable",
-                        "Node \(node.metadata.name) status is now: CIDRNotAvailable"
+                        message: "Node \(node.metadata.name) status is now: CIDRNotAvailable"
                     )
                 )
                 continue

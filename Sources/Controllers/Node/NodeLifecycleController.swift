@@ -45,10 +45,10 @@ package struct NodeLifecycleController: Controller {
         result.requeue(at: now + options.monitorPeriod)
         if isSilent, let silenced = health.silenced(now: now) {
             let event = EventNote(
-                node,
-                .normal,
+                object: node,
+                type: .normal,
                 reason: "NodeNotReady",
-                "Node \(key.name) status is now: NodeNotReady"
+                message: "Node \(key.name) status is now: NodeNotReady"
             )
             // The watch may be what is silent, so the server is asked once more.
             let version = lease?.metadata.resourceVersion ?? ""
@@ -85,7 +85,7 @@ package struct NodeLifecycleController: Controller {
                 updated.status.conditions[place].status = "False"
                 updated.status.conditions[place].lastTransitionTime = MetaV1.Time(now)
             }
-            let event = EventNote(pod, .warning, reason: "NodeNotReady", "Node is not ready")
+            let event = EventNote(object: pod, type: .warning, reason: "NodeNotReady", message: "Node is not ready")
             return Write(.updateStatus(updated.underlying), onSuccess: event).tolerating(.notFound)
         }
         // The kubelet may have spoken since, of its pods first.

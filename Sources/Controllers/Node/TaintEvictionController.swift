@@ -47,7 +47,7 @@ package struct TaintEvictionController: Controller {
         else {
             if self.scheduled.pods.withLock({ $0.remove(key) }) != nil {
                 let text = "Cancelling deletion of Pod \(key)"
-                result.events = [EventNote(pod, .normal, reason: "TaintManagerEviction", text)]
+                result.events = [EventNote(object: pod, type: .normal, reason: "TaintManagerEviction", message: text)]
             }
             return result
         }
@@ -61,7 +61,12 @@ package struct TaintEvictionController: Controller {
             "Taint manager: deleting due to NoExecute taint",
             at: now
         )
-        let event = EventNote(pod, .normal, reason: "TaintManagerEviction", "Marking for deletion Pod \(key)")
+        let event = EventNote(
+            object: pod,
+            type: .normal,
+            reason: "TaintManagerEviction",
+            message: "Marking for deletion Pod \(key)"
+        )
         // The taint may have been taken away since, and the watch not have told of it.
         let nodeKey = ObjectKey(node.metadata)
         result.writes = [

@@ -32,15 +32,15 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         // Who is whose comes first: the pods' changes bring the rest about.
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let active = claim.owned.filter(\.isActive)
-        var result = Reconciliation(isDeleting ? [] : self.scale(owner, active, world, now: now))
-        self.updateStatus(owner, active, &result, now: now)
+        var result = Reconciliation(isDeleting ? [] : self.scale(owner, active: active, world: world, now: now))
+        self.updateStatus(owner, active: active, into: &result, now: now)
         return result
     }
 
     private func scale(
         _ owner: Owner,
-        _ active: [CoreV1.Pod],
-        _ world: borrowing World,
+        active: [CoreV1.Pod],
+        world: borrowing World,
         now: Instant
     ) -> [Write] {
         let missing = owner.replicas - active.count
@@ -55,16 +55,16 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
                 .delete(
                     pod,
                     onSuccess: EventNote(
-                        owner,
-                        .normal,
+                        object: owner,
+                        type: .normal,
                         reason: "SuccessfulDelete",
-                        "Deleted pod: \(pod.metadata.name)"
+                        message: "Deleted pod: \(pod.metadata.name)"
                     ),
                     onFailure: EventNote(
-                        owner,
-                        .warning,
+                        object: owner,
+                        type: .warning,
                         reason: "FailedDelete",
-                        "Error deleting: ",
+                        message: "Error deleting: ",
                         suffix: .error
                     )
                 )
@@ -75,8 +75,20 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         let prefix = "\(owner.objectMeta.name)-"
         return .create(
             CoreV1.Pod(template: owner.podTemplate, owner: owner, namePrefix: prefix),
-            onSuccess: EventNote(owner, .normal, reason: "SuccessfulCreate", "Created pod: ", suffix: .name),
-            onFailure: EventNote(owner, .warning, reason: "FailedCreate", "Error creating: ", suffix: .error)
+            onSuccess: EventNote(
+                object: owner,
+                type: .normal,
+                reason: "SuccessfulCreate",
+                message: "Created pod: ",
+                suffix: .name
+            ),
+            onFailure: EventNote(
+                object: owner,
+                type: .warning,
+                reason: "FailedCreate",
+                message: "Error creating: ",
+                suffix: .error
+            )
         )
     }
 
@@ -91,8 +103,8 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
 
     private func updateStatus(
         _ owner: Owner,
-        _ active: [CoreV1.Pod],
-        _ result: inout Reconciliation,
+        active: [CoreV1.Pod],
+        into result: inout Reconciliation,
         now: Instant
     ) {
         let templateLabels = owner.podTemplate.metadata.labels

@@ -29,11 +29,11 @@ package struct ResourceQuotaController: Controller {
                 let isCounted = old?.spec == new.spec && new.status.hard == new.spec.hard
                 return isCounted ? [] : [ObjectKey(new.metadata)]
             },
-            .custom { self.work(CountedKind(resource: $0), $1, $2) },
-        ] + CountedKind.builtIn.map { kind in Watch(kind.resource) { self.work(kind, $0, $1) } }
+            .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
+        ] + CountedKind.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
     }
 
-    private func work(_ kind: CountedKind, _ change: ObjectChange, _ world: borrowing World) -> [ObjectKey] {
+    private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [ObjectKey] {
         guard kind.matters(change, now: self.clock.now()) else { return [] }
         let quotas = world.list(CoreV1.ResourceQuota.self, namespace: change.metadata.namespace)
         return quotas.map { ObjectKey($0.metadata) }

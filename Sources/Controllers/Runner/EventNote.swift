@@ -26,21 +26,27 @@ package struct EventNote: Hashable, Sendable {
 
     /// Describes an event about an object.
     package init(
-        _ object: some TypedMessage,
-        _ type: EventType,
+        object: some TypedMessage,
+        type: EventType,
         reason: String,
-        _ message: String,
+        message: String,
         suffix: Suffix = .nothing
     ) {
-        self.init(CoreV1.ObjectReference(to: object.underlying), type, reason: reason, message, suffix: suffix)
+        self.init(
+            object: CoreV1.ObjectReference(to: object.underlying),
+            type: type,
+            reason: reason,
+            message: message,
+            suffix: suffix
+        )
     }
 
     /// Describes an event about an object of which this reference is known.
     package init(
-        _ object: CoreV1.ObjectReference,
-        _ type: EventType,
+        object: CoreV1.ObjectReference,
+        type: EventType,
         reason: String,
-        _ message: String,
+        message: String,
         suffix: Suffix = .nothing
     ) {
         self.object = object

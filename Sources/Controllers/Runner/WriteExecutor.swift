@@ -28,20 +28,26 @@ struct WriteExecutor: Sendable {
         case .patch(let resource, let key, let patch):
             let namespace = key.namespace.nonEmpty
             let bytes = patch.encoded
-            let patched = try await self.client.patch(resource, namespace: namespace, name: key.name, .merge, bytes)
+            let patched = try await self.client.patch(
+                resource,
+                namespace: namespace,
+                name: key.name,
+                type: .merge,
+                bytes: bytes
+            )
             return self.observe(patched, resource)
         case .patchStatus(let resource, let key, let patch):
             let patched = try await self.client.patch(
                 resource,
                 namespace: key.namespace.nonEmpty,
                 name: key.name,
-                .strategicMerge,
-                patch.encoded,
+                type: .strategicMerge,
+                bytes: patch.encoded,
                 subresource: "status"
             )
             return self.observe(patched, resource)
         case .delete(let resource, let key, let options):
-            try await self.delete(resource, key, options)
+            try await self.delete(resource, key: key, options: options)
             return key.name
         case .deleteAll(let resource, let namespace):
             try await self.client.deleteCollection(resource, namespace: namespace)
@@ -50,10 +56,10 @@ struct WriteExecutor: Sendable {
             try await self.requireNone(resource, namespace)
             return ""
         case .requireGone(let resource, let key, let uid):
-            try await self.requireGone(resource, key, uid)
+            try await self.requireGone(resource, key: key, uid: uid)
             return key.name
         case .requireVersion(let resource, let key, let version):
-            try await self.requireVersion(version, resource, key)
+            try await self.requireVersion(version, resource: resource, key: key)
             return key.name
         case .requireAllowed(let question):
             try await self.requireAllowed(question)
@@ -89,7 +95,7 @@ struct WriteExecutor: Sendable {
         return self.observe(updated, resource)
     }
 
-    private func delete(_ resource: GroupVersionResource, _ key: ObjectKey, _ options: DeleteOptions) async throws {
+    private func delete(_ resource: GroupVersionResource, key: ObjectKey, options: DeleteOptions) async throws {
         let namespace = key.namespace.nonEmpty
         let uid = options.uid ?? ""
         let answer: Message
@@ -118,7 +124,7 @@ struct WriteExecutor: Sendable {
         guard list.items.isEmpty else { throw NotYet(description: "\(resource.groupResource) remain in \(namespace)") }
     }
 
-    private func requireGone(_ resource: GroupVersionResource, _ key: ObjectKey, _ uid: String) async throws {
+    private func requireGone(_ resource: GroupVersionResource, key: ObjectKey, uid: String) async throws {
         do {
             let found = try await self.client.get(resource, namespace: key.namespace.nonEmpty, name: key.name)
             let metadata: MetaV1.ObjectMeta = found[1]
@@ -131,7 +137,7 @@ struct WriteExecutor: Sendable {
     }
 
     /// The informers ask: a controller's own account may write what it decides, not read all that it decides from.
-    private func requireVersion(_ version: String, _ resource: GroupVersionResource, _ key: ObjectKey) async throws {
+    private func requireVersion(_ version: String, resource: GroupVersionResource, key: ObjectKey) async throws {
         let metadata: MetaV1.ObjectMeta? = try await self.informers.refresh(key, in: resource).map { $0[1] }
         guard metadata?.resourceVersion ?? "" == version else {
             throw NotYet(description: "\(resource.groupResource) \(key) has changed")

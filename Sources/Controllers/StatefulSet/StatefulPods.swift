@@ -12,7 +12,7 @@ struct StatefulPods {
     /// The numbers that are wanted, in order.
     private let wanted: Range<Int>
 
-    init(_ set: AppsV1.StatefulSet, _ history: RevisionHistory, _ pods: [CoreV1.Pod], now: Instant) {
+    init(set: AppsV1.StatefulSet, history: RevisionHistory, pods: [CoreV1.Pod], now: Instant) {
         self.set = set
         self.history = history
         self.now = now
@@ -132,16 +132,16 @@ struct StatefulPods {
         let present = identity.claims.compactMap { claim(ObjectKey($0.metadata)) }
         guard !present.contains(where: { ClaimRetention.isLeaving($0, podName: identity.podName) }) else { return [] }
         let event = EventNote(
-            self.set,
-            .normal,
+            object: self.set,
+            type: .normal,
             reason: "SuccessfulCreate",
-            "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) successful"
+            message: "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) successful"
         )
         let failure = EventNote(
-            self.set,
-            .warning,
+            object: self.set,
+            type: .warning,
             reason: "FailedCreate",
-            "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) failed error: ",
+            message: "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) failed error: ",
             suffix: .error
         )
         let claims = identity.claims.filter { claim(ObjectKey($0.metadata)) == nil }
@@ -152,6 +152,9 @@ struct StatefulPods {
 
     private func delete(_ pod: CoreV1.Pod) -> Write {
         let message = "delete Pod \(pod.metadata.name) in StatefulSet \(self.set.metadata.name) successful"
-        return .delete(pod, onSuccess: EventNote(self.set, .normal, reason: "SuccessfulDelete", message))
+        return .delete(
+            pod,
+            onSuccess: EventNote(object: self.set, type: .normal, reason: "SuccessfulDelete", message: message)
+        )
     }
 }

@@ -54,7 +54,7 @@ package struct StatefulSetController: Controller {
             }
             return result
         }
-        let pods = StatefulPods(set, history, claim.owned, now: now)
+        let pods = StatefulPods(set: set, history: history, pods: claim.owned, now: now)
         result.writes = pods.retain { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
         result.writes += pods.step { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
         var updated = set

@@ -39,7 +39,7 @@ package struct EphemeralVolumeController: Controller {
             let claimKey = ObjectKey(namespace: key.namespace, name: name)
             func note(_ text: String, suffix: EventNote.Suffix = .nothing) -> EventNote {
                 let message = "ephemeral volume \(volume.name): \(text)"
-                return EventNote(pod, .warning, reason: "FailedBinding", message, suffix: suffix)
+                return EventNote(object: pod, type: .warning, reason: "FailedBinding", message: message, suffix: suffix)
             }
             guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, claimKey) else {
                 let claim = Self.claim(named: name, template, of: pod)

@@ -13,7 +13,7 @@ struct ClaimBinding {
         guard let reference = volume.spec.claimRef else { return self.bind(to: volume) }
         if reference.isReserved(for: self.claim) { return self.bind(to: volume) }
         let text = "volume \"\(volume.metadata.name)\" already bound to a different claim."
-        return self.pending(EventNote(self.claim, .warning, reason: "FailedBinding", text))
+        return self.pending(EventNote(object: self.claim, type: .warning, reason: "FailedBinding", message: text))
     }
 
     private func volume(_ world: borrowing World) -> CoreV1.PersistentVolume? {
@@ -38,16 +38,20 @@ struct ClaimBinding {
                 return self.bind(to: volume)
             }
             let text = "waiting for first consumer to be created before binding"
-            return self.pending(EventNote(self.claim, .normal, reason: "WaitForFirstConsumer", text))
+            return self.pending(
+                EventNote(object: self.claim, type: .normal, reason: "WaitForFirstConsumer", message: text)
+            )
         }
         if let volume = VolumeMatch(claim: self.claim, node: node).best(of: volumes) { return self.bind(to: volume) }
         guard !name.isEmpty else {
             let text = "no persistent volumes available for this claim and no storage class is set"
-            return self.pending(EventNote(self.claim, .normal, reason: "FailedBinding", text))
+            return self.pending(EventNote(object: self.claim, type: .normal, reason: "FailedBinding", message: text))
         }
         guard let storageClass else {
             let text = "storageclass.storage.k8s.io \"\(name)\" not found"
-            return self.pending(EventNote(self.claim, .warning, reason: "ProvisioningFailed", text))
+            return self.pending(
+                EventNote(object: self.claim, type: .warning, reason: "ProvisioningFailed", message: text)
+            )
         }
         guard storageClass.hasProvisioner else { return self.pending() }
         return self.provision(storageClass.provisioner)
@@ -59,7 +63,7 @@ struct ClaimBinding {
             "Waiting for a volume to be created either by the external provisioner '\(provisioner)' or manually by "
             + "the system administrator. If volume creation is delayed, please verify that the provisioner is running "
             + "and correctly registered."
-        let note = EventNote(self.claim, .normal, reason: "ExternalProvisioning", text)
+        let note = EventNote(object: self.claim, type: .normal, reason: "ExternalProvisioning", message: text)
         let names = [VolumeAnnotation.storageProvisioner, VolumeAnnotation.betaStorageProvisioner]
         guard names.contains(where: { self.claim.metadata.annotations[$0] != provisioner }) else {
             return self.pending(note)
@@ -127,7 +131,7 @@ struct ClaimBinding {
         claim.status.accessModes = []
         claim.status.capacity = [:]
         var result = Reconciliation([.updateStatus(claim)])
-        result.events = [EventNote(self.claim, .warning, reason: reason, text)]
+        result.events = [EventNote(object: self.claim, type: .warning, reason: reason, message: text)]
         return result
     }
 }

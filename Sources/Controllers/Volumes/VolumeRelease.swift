@@ -45,7 +45,7 @@ struct VolumeRelease {
             "error getting deleter volume plugin for volume \"\(self.volume.metadata.name)\": no deletable volume "
             + "plugin matched"
         var result = self.phase("Failed", message: text)
-        result.events = [EventNote(self.volume, .warning, reason: "VolumeFailedDelete", text)]
+        result.events = [EventNote(object: self.volume, type: .warning, reason: "VolumeFailedDelete", message: text)]
         return result
     }
 

@@ -60,7 +60,15 @@ struct CSIMounter: Sendable {
             if !staging.isEmpty, !isMounted {
                 try await self.stage(volume, at: staging, on: driver, context: context, group: group)
             }
-            try await self.publish(volume, podAttributes, to: target, from: staging, driver, context, group)
+            try await self.publish(
+                volume,
+                attributes: podAttributes,
+                to: target,
+                from: staging,
+                driver: driver,
+                context: context,
+                group: group
+            )
             if let group, !isMounted, !volume.isBlock, !driver.can(.volumeMountGroup) {
                 let ownership = VolumeOwnership(
                     group: UInt32(clamping: group),
@@ -157,12 +165,12 @@ struct CSIMounter: Sendable {
 
     private func publish(
         _ volume: CSIVolume,
-        _ attributes: [String: String],
+        attributes: [String: String],
         to target: String,
         from staging: String,
-        _ driver: CSIDrivers.Driver,
-        _ context: [String: String],
-        _ group: Int64?
+        driver: CSIDrivers.Driver,
+        context: [String: String],
+        group: Int64?
     ) async throws {
         let secrets = try await self.secrets(volume.publishSecret)
         try await driver.client.publish(

@@ -30,7 +30,7 @@ struct CertificateRequester: Sendable {
         name: String? = nil
     ) async throws -> String {
         let pem = try CertificateRequest.make(profile, privateKeyPEM: privateKeyPEM)
-        let request = try await self.create(pem, signer, name)
+        let request = try await self.create(pem, signer: signer, name: name)
         let end = self.clock.now() + Self.patience
         var pause = Duration.milliseconds(100)
         while self.clock.now() < end {
@@ -61,8 +61,8 @@ struct CertificateRequester: Sendable {
 
     private func create(
         _ pem: String,
-        _ signer: Signer,
-        _ name: String?
+        signer: Signer,
+        name: String?
     ) async throws -> CertificatesV1.CertificateSigningRequest {
         let wanted = CertificatesV1.CertificateSigningRequest {
             if let name { $0.metadata.name = name } else { $0.metadata.generateName = "csr-" }

@@ -23,28 +23,28 @@ struct CgroupSettings: Hashable, Sendable {
     /// The files of a group in the order in which the kernel takes them.
     func files(isUnified: Bool) -> [File] {
         var files: [File] = []
-        func add(_ controller: String, _ name: String, _ value: String, isOptional: Bool = false) {
+        func add(_ controller: String, name: String, value: String, isOptional: Bool = false) {
             files.append(File(controller: controller, name: name, value: value, isOptional: isOptional))
         }
         let period = self.cpuPeriodMicroseconds
         if isUnified {
-            if let shares = self.cpuShares { add("cpu", "cpu.weight", "\(Self.weight(shares: shares))") }
+            if let shares = self.cpuShares { add("cpu", name: "cpu.weight", value: "\(Self.weight(shares: shares))") }
             if let quota = self.cpuQuotaMicroseconds {
-                add("cpu", "cpu.max", (quota > 0 ? "\(quota)" : "max") + (period.map { " \($0)" } ?? ""))
+                add("cpu", name: "cpu.max", value: (quota > 0 ? "\(quota)" : "max") + (period.map { " \($0)" } ?? ""))
             }
-            if let bytes = self.memoryBytes { add("memory", "memory.max", "\(bytes)") }
+            if let bytes = self.memoryBytes { add("memory", name: "memory.max", value: "\(bytes)") }
         } else {
-            if let shares = self.cpuShares { add("cpu", "cpu.shares", "\(shares)") }
-            if let period { add("cpu", "cpu.cfs_period_us", "\(period)") }
-            if let quota = self.cpuQuotaMicroseconds { add("cpu", "cpu.cfs_quota_us", "\(quota)") }
-            if let bytes = self.memoryBytes { add("memory", "memory.limit_in_bytes", "\(bytes)") }
+            if let shares = self.cpuShares { add("cpu", name: "cpu.shares", value: "\(shares)") }
+            if let period { add("cpu", name: "cpu.cfs_period_us", value: "\(period)") }
+            if let quota = self.cpuQuotaMicroseconds { add("cpu", name: "cpu.cfs_quota_us", value: "\(quota)") }
+            if let bytes = self.memoryBytes { add("memory", name: "memory.limit_in_bytes", value: "\(bytes)") }
         }
-        if let processes = self.processes { add("pids", "pids.max", "\(processes)") }
+        if let processes = self.processes { add("pids", name: "pids.max", value: "\(processes)") }
         let limit = isUnified ? "max" : "limit_in_bytes"
         for (size, bytes) in self.hugePagesBytes.sorted(by: { $0.key < $1.key }) {
-            add("hugetlb", "hugetlb.\(size).\(limit)", "\(bytes)")
+            add("hugetlb", name: "hugetlb.\(size).\(limit)", value: "\(bytes)")
             // Pages that are promised but not yet used.
-            add("hugetlb", "hugetlb.\(size).rsvd.\(limit)", "\(bytes)", isOptional: true)
+            add("hugetlb", name: "hugetlb.\(size).rsvd.\(limit)", value: "\(bytes)", isOptional: true)
         }
         return files
     }

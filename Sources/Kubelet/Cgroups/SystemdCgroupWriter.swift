@@ -19,14 +19,14 @@ struct SystemdCgroupWriter: CgroupWriter {
         let arguments = ["\(properties.count)"] + properties.flatMap { [$0.name, $0.type, $0.value] }
         if await self.exists(group) {
             // A group that systemd does not know is one to write files for, only.
-            try? await self.call("SetUnitProperties", "sba(sv)", [unit, "true"] + arguments)
+            try? await self.call("SetUnitProperties", signature: "sba(sv)", arguments: [unit, "true"] + arguments)
         } else {
             let fixed = ["Description", "s", "Kubernetes pods \(group)", "DefaultDependencies", "b", "false"]
             let count = "\(properties.count + 2)"
             try await self.call(
                 "StartTransientUnit",
-                "ssa(sv)a(sa(sv))",
-                [unit, "replace", count] + fixed + arguments.dropFirst() + ["0"]
+                signature: "ssa(sv)a(sa(sv))",
+                arguments: [unit, "replace", count] + fixed + arguments.dropFirst() + ["0"]
             )
         }
         try await self.files.set(settings, of: group)
@@ -34,11 +34,11 @@ struct SystemdCgroupWriter: CgroupWriter {
 
     func remove(_ group: CgroupName) async throws {
         // A slice that systemd has already dropped may still have its directories.
-        try? await self.call("StopUnit", "ss", [Self.unit(group), "replace"])
+        try? await self.call("StopUnit", signature: "ss", arguments: [Self.unit(group), "replace"])
         try await self.files.remove(group)
     }
 
-    private func call(_ method: String, _ signature: String, _ arguments: [String]) async throws {
+    private func call(_ method: String, signature: String, arguments: [String]) async throws {
         // Nothing in the arguments is an option, not even a negative number.
         _ = try await self.bus.output(["call", "--"] + Self.manager + [Self.interface, method, signature] + arguments)
     }

@@ -12,10 +12,10 @@ extension EvictionThreshold {
         softGrace: String,
         minReclaim: String
     ) throws(EvictionFlagError) -> [EvictionThreshold] {
-        let reclaims = try Self.pairs(minReclaim, "=", "--eviction-minimum-reclaim")
-        let graces = try Self.pairs(softGrace, "=", "--eviction-soft-grace-period")
+        let reclaims = try Self.pairs(minReclaim, separator: "=", flag: "--eviction-minimum-reclaim")
+        let graces = try Self.pairs(softGrace, separator: "=", flag: "--eviction-soft-grace-period")
         var result: [EvictionThreshold] = []
-        for (signal, text) in try Self.pairs(hard, "<", "--eviction-hard") {
+        for (signal, text) in try Self.pairs(hard, separator: "<", flag: "--eviction-hard") {
             result.append(
                 EvictionThreshold(
                     signal: signal,
@@ -25,7 +25,7 @@ extension EvictionThreshold {
                 )
             )
         }
-        for (signal, text) in try Self.pairs(soft, "<", "--eviction-soft") {
+        for (signal, text) in try Self.pairs(soft, separator: "<", flag: "--eviction-soft") {
             guard let grace = graces.first(where: { $0.signal == signal })?.text else {
                 throw EvictionFlagError(
                     flag: "--eviction-soft-grace-period",
@@ -54,8 +54,8 @@ extension EvictionThreshold {
 
     private static func pairs(
         _ text: String,
-        _ separator: Character,
-        _ flag: String
+        separator: Character,
+        flag: String
     ) throws(EvictionFlagError) -> [Pair] {
         var result: [Pair] = []
         for part in text.split(separator: ",") {

@@ -15,12 +15,12 @@ struct NodeUsageReader: Sendable {
             usage.readings[.memoryAvailable] = Self.memory(String(decoding: text, as: UTF8.self))
         }
         usage.readings[.pidAvailable] = Self.processes()
-        self.add(self.nodeFS, .nodeFSAvailable, .nodeFSInodesFree, to: &usage)
-        self.add(self.imageFS ?? self.nodeFS, .imageFSAvailable, .imageFSInodesFree, to: &usage)
+        self.add(self.nodeFS, space: .nodeFSAvailable, inodes: .nodeFSInodesFree, to: &usage)
+        self.add(self.imageFS ?? self.nodeFS, space: .imageFSAvailable, inodes: .imageFSInodesFree, to: &usage)
         return usage
     }
 
-    private func add(_ path: String, _ space: EvictionSignal, _ inodes: EvictionSignal, to usage: inout NodeUsage) {
+    private func add(_ path: String, space: EvictionSignal, inodes: EvictionSignal, to usage: inout NodeUsage) {
         guard let disk = try? self.system.usage(ofFileSystemAt: path) else { return }
         usage.readings[space] = NodeUsage.Reading(
             available: Int64(clamping: disk.availableBytes),

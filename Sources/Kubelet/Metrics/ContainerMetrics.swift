@@ -58,8 +58,8 @@ struct ContainerMetrics {
             "Files of the writable layer.",
             readings.compactMap { reading in reading.inodes.map { (reading.labels, $0) } }
         )
-        self.add(readings, "receive", "came in", \.rxBytes, \.rxErrors, to: &writer)
-        self.add(readings, "transmit", "went out", \.txBytes, \.txErrors, to: &writer)
+        self.add(readings, verb: "receive", went: "came in", bytes: \.rxBytes, errors: \.rxErrors, to: &writer)
+        self.add(readings, verb: "transmit", went: "went out", bytes: \.txBytes, errors: \.txErrors, to: &writer)
         writer.add(
             "container_last_seen",
             .gauge,
@@ -73,10 +73,10 @@ struct ContainerMetrics {
 
     private func add(
         _ readings: [Reading],
-        _ verb: String,
-        _ went: String,
-        _ bytes: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
-        _ errors: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
+        verb: String,
+        went: String,
+        bytes: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
+        errors: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
         to writer: inout MetricsWriter
     ) {
         let parts = [("bytes", "Bytes that \(went).", bytes), ("errors", "Errors with what \(went).", errors)]

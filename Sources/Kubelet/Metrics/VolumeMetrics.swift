@@ -9,15 +9,15 @@ struct VolumeMetrics {
 
     func add(to writer: inout MetricsWriter) async {
         let usages = await self.usages()
-        func add(_ name: String, _ help: String, _ value: (FileSystemUsage) -> UInt64) {
+        func add(_ name: String, help: String, value: (FileSystemUsage) -> UInt64) {
             writer.add("kubelet_volume_stats_" + name, .gauge, help, usages.map { ($0.labels, value($0.usage)) })
         }
-        add("available_bytes", "Bytes that are left in the volume.") { $0.availableBytes }
-        add("capacity_bytes", "Bytes that the volume can hold.") { $0.capacityBytes }
-        add("inodes", "Files that the volume can hold.") { $0.inodes }
-        add("inodes_free", "Files for which there is still room.") { $0.inodesFree }
-        add("inodes_used", "Files of the volume.") { $0.inodes - min($0.inodesFree, $0.inodes) }
-        add("used_bytes", "Bytes of the volume that are taken.") {
+        add("available_bytes", help: "Bytes that are left in the volume.") { $0.availableBytes }
+        add("capacity_bytes", help: "Bytes that the volume can hold.") { $0.capacityBytes }
+        add("inodes", help: "Files that the volume can hold.") { $0.inodes }
+        add("inodes_free", help: "Files for which there is still room.") { $0.inodesFree }
+        add("inodes_used", help: "Files of the volume.") { $0.inodes - min($0.inodesFree, $0.inodes) }
+        add("used_bytes", help: "Bytes of the volume that are taken.") {
             $0.capacityBytes - min($0.availableBytes, $0.capacityBytes)
         }
     }

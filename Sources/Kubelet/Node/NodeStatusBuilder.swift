@@ -169,15 +169,22 @@ struct NodeStatusBuilder {
         var wanted = NodePressure.allCases.map { pressure in
             let isPresent = self.pressures.contains(pressure)
             let (reason, message) = pressure.words(isUnderPressure: isPresent)
-            return Self.condition(pressure.rawValue, isPresent, reason, message)
+            return Self.condition(pressure.rawValue, isTrue: isPresent, reason: reason, message: message)
         }
         let problems = [self.runtimeProblem, self.isShuttingDown ? "node is shutting down" : nil].compactMap(\.self)
         if !problems.isEmpty {
             let list = problems.joined(separator: ", ")
             let text = problems.count == 1 ? list : "[\(list)]"
-            wanted.append(Self.condition("Ready", false, "KubeletNotReady", text))
+            wanted.append(Self.condition("Ready", isTrue: false, reason: "KubeletNotReady", message: text))
         } else {
-            wanted.append(Self.condition("Ready", true, "KubeletReady", "kubelet is posting ready status"))
+            wanted.append(
+                Self.condition(
+                    "Ready",
+                    isTrue: true,
+                    reason: "KubeletReady",
+                    message: "kubelet is posting ready status"
+                )
+            )
         }
         for index in wanted.indices {
             let old = previous.first { $0.type == wanted[index].type }
@@ -191,9 +198,9 @@ struct NodeStatusBuilder {
 
     private static func condition(
         _ type: String,
-        _ isTrue: Bool,
-        _ reason: String,
-        _ message: String
+        isTrue: Bool,
+        reason: String,
+        message: String
     ) -> CoreV1.NodeCondition {
         CoreV1.NodeCondition {
             $0.type = type

@@ -32,7 +32,7 @@ struct GRPCProber: Sendable {
             if answer.status == .serving { return .success }
             return .failure("service unhealthy (responded with \"\(Self.name(of: answer.status))\")")
         } catch let error as GRPCStatus {
-            return .failure(Self.text(error, address, timeout))
+            return .failure(Self.text(error, address: address, timeout: timeout))
         } catch {
             return .error("\(error)")
         }
@@ -49,7 +49,7 @@ struct GRPCProber: Sendable {
     }
 
     /// In the words a kubelet uses for what went wrong.
-    private static func text(_ error: GRPCStatus, _ address: String, _ timeout: Duration) -> String {
+    private static func text(_ error: GRPCStatus, address: String, timeout: Duration) -> String {
         let limit = DurationText.rounded(timeout)
         switch error.code {
         case .unimplemented:

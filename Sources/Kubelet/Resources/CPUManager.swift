@@ -59,7 +59,7 @@ final class CPUManager: Sendable {
         let (free, own) = self.state.withLock { state in
             let mine = state.exclusive[pod.metadata.uid] ?? [:]
             let own = container.flatMap { mine[$0] }
-            return (Self.free(state, pod, self.reserved), own)
+            return (Self.free(state, pod: pod, reserved: self.reserved), own)
         }
         return TopologyHint.all(of: self.topology.nodes) {
             self.topology.cpus(in: $0).count >= count
@@ -76,7 +76,7 @@ final class CPUManager: Sendable {
         let uid = pod.metadata.uid
         try self.state.withLock { state in
             if let own = state.exclusive[uid]?[container], own.count == count { return }
-            let free = Self.free(state, pod, self.reserved)
+            let free = Self.free(state, pod: pod, reserved: self.reserved)
             let near = nodes.map { free.intersection(self.topology.cpus(in: $0)) } ?? CPUSet()
             guard let first = CPUChoice.take(min(count, near.count), from: near, in: self.topology),
                 let rest = CPUChoice.take(count - first.count, from: free.subtracting(first), in: self.topology)
@@ -95,7 +95,7 @@ final class CPUManager: Sendable {
 
     /// The CPUs available to a container of the pod: unassigned ones, and those of the pod's init containers, which
     /// exit before the others start.
-    private static func free(_ state: State, _ pod: CoreV1.Pod, _ reserved: CPUSet) -> CPUSet {
+    private static func free(_ state: State, pod: CoreV1.Pod, reserved: CPUSet) -> CPUSet {
         let own = state.exclusive[pod.metadata.uid] ?? [:]
         let passing = Set(PodLifecycle.passing(pod.spec).map(\.name))
         var reusable = CPUSet()

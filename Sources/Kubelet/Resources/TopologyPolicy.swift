@@ -33,7 +33,7 @@ package enum TopologyPolicy: String, Hashable, Sendable, CaseIterable {
     private static func merge(_ resources: [[TopologyHint]], _ all: NUMAMask) -> TopologyHint {
         var best = TopologyHint(nodes: all, isPreferred: resources.isEmpty)
         let leastCount = resources.compactMap { hints in hints.compactMap { $0.nodes?.count }.min() }.max() ?? 0
-        func visit(_ index: Int, _ nodes: NUMAMask, _ isPreferred: Bool) {
+        func visit(_ index: Int, nodes: NUMAMask, isPreferred: Bool) {
             guard !nodes.isEmpty else { return }
             guard index < resources.count else {
                 let candidate = TopologyHint(nodes: nodes, isPreferred: isPreferred)
@@ -41,10 +41,14 @@ package enum TopologyPolicy: String, Hashable, Sendable, CaseIterable {
                 return
             }
             for hint in resources[index] {
-                visit(index + 1, hint.nodes.map(nodes.intersection) ?? nodes, isPreferred && hint.isPreferred)
+                visit(
+                    index + 1,
+                    nodes: hint.nodes.map(nodes.intersection) ?? nodes,
+                    isPreferred: isPreferred && hint.isPreferred
+                )
             }
         }
-        if !resources.isEmpty { visit(0, all, true) }
+        if !resources.isEmpty { visit(0, nodes: all, isPreferred: true) }
         return best
     }
 

@@ -124,7 +124,7 @@ extension PodOperation {
         )
     }
 
-    func runPreStop(_ id: String, _ name: String, _ timeout: Duration) async -> PodInput {
+    func runPreStop(_ id: String, name: String, timeout: Duration) async -> PodInput {
         guard let container = self.snapshot.container(name), let hook = container.lifecycle?.preStop else {
             return .preStopRan(id: id)
         }

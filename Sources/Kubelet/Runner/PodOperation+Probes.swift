@@ -5,7 +5,7 @@ internal import Wire
 
 /// Running probes.
 extension PodOperation {
-    func probe(_ name: String, _ id: String, _ kind: ProbeKind) async -> ProbeOutcome {
+    func probe(_ name: String, id: String, kind: ProbeKind) async -> ProbeOutcome {
         guard let container = self.snapshot.container(name) else { return .error("no such container") }
         let probe: CoreV1.Probe?
         switch kind {

@@ -34,7 +34,7 @@ struct PodOperation: Sendable {
         case .inspectImage(let name): return .imageInspected(container: name, await self.inspectImage(name))
         case .pullImage(let name): return .imagePulled(container: name, await self.pullImage(name))
         case .startContainer(let request): return await self.start(request)
-        case .runPreStop(let id, let name, let timeout): return await self.runPreStop(id, name, timeout)
+        case .runPreStop(let id, let name, let timeout): return await self.runPreStop(id, name: name, timeout: timeout)
         case .stopContainer(let id, _, let grace): return await self.stop(id, grace)
         case .removeContainers(let ids):
             for id in ids { await self.removeSurplus(id) }
@@ -42,7 +42,7 @@ struct PodOperation: Sendable {
         case .removeFromRuntime(let containers, let sandboxes):
             return .podRemovedFromRuntime(await self.remove(containers, sandboxes))
         case .probe(let name, let id, let kind):
-            let outcome = await self.probe(name, id, kind)
+            let outcome = await self.probe(name, id: id, kind: kind)
             self.count(outcome, of: kind, name)
             return .probed(container: name, id: id, kind, outcome)
         case .applyResources(let names): return await self.applyResources(names)

@@ -26,9 +26,9 @@ struct HealthServer: Sendable {
             do {
                 switch target.segments {
                 case ["healthz"] where target.query["verbose"] != nil:
-                    try await KubeletHandler.reply(response, 200, "[+]ping ok\nhealthz check passed\n")
-                case ["healthz"], ["healthz", "ping"]: try await KubeletHandler.reply(response, 200, "ok")
-                default: try await KubeletHandler.reply(response, 404, "404 page not found\n")
+                    try await KubeletHandler.reply(response, status: 200, text: "[+]ping ok\nhealthz check passed\n")
+                case ["healthz"], ["healthz", "ping"]: try await KubeletHandler.reply(response, status: 200, text: "ok")
+                default: try await KubeletHandler.reply(response, status: 404, text: "404 page not found\n")
                 }
             } catch {
                 response.reset()

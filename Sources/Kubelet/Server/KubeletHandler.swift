@@ -25,22 +25,23 @@ struct KubeletHandler: HTTPHandler {
     private func answer(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
         switch await self.access.decide(request) {
         case .allowed: break
-        case .unauthorized: return try await Self.reply(response, 401, "Unauthorized")
-        case .forbidden(let text): return try await Self.reply(response, 403, text)
-        case .failed(let text): return try await Self.reply(response, 500, text)
+        case .unauthorized: return try await Self.reply(response, status: 401, text: "Unauthorized")
+        case .forbidden(let text): return try await Self.reply(response, status: 403, text: text)
+        case .failed(let text): return try await Self.reply(response, status: 500, text: text)
         }
         let target = RequestTarget(request.head.path)
         self.count(request.head.method, target)
         switch target.segments.first {
-        case "healthz": try await Self.reply(response, 200, "ok")
+        case "healthz": try await Self.reply(response, status: 200, text: "ok")
         case "metrics": try await self.metrics(target, response)
         case "configz" where target.segments.count == 1:
             let settings = ConfigurationEndpoint(configuration: self.context.configuration).json
-            try await Self.reply(response, 200, settings.encoded, type: "application/json")
-        case "logs" where request.head.method == "GET": try await Self.logs(request.head.path, target, response)
+            try await Self.reply(response, status: 200, bytes: settings.encoded, type: "application/json")
+        case "logs" where request.head.method == "GET":
+            try await Self.logs(path: request.head.path, target: target, to: response)
         case "pods":
             let list = CoreV1.PodList { $0.items = self.pods.pods }
-            try await Self.reply(response, 200, list.json(), type: "application/json")
+            try await Self.reply(response, status: 200, bytes: list.json(), type: "application/json")
         case "stats" where target.segments == ["stats", "summary"]:
             let isShort = target.query["only_cpu_and_memory"] == "true"
             let summary = await StatsSummary(
@@ -49,29 +50,34 @@ struct KubeletHandler: HTTPHandler {
                 pods: self.pods,
                 isShort: isShort
             ).make()
-            try await Self.reply(response, 200, summary.encoded, type: "application/json")
+            try await Self.reply(response, status: 200, bytes: summary.encoded, type: "application/json")
         case "containerLogs" where target.segments.count == 4:
             try await ContainerLogEndpoint(context: self.context, pods: self.pods).respond(target, response)
         case "exec" where (4...5).contains(target.segments.count),
             "attach" where (4...5).contains(target.segments.count),
             "portForward" where (3...4).contains(target.segments.count):
-            try await self.streamEndpoint.respond(target, request, response)
+            try await self.streamEndpoint.respond(target, request: request, to: response)
         case "run" where (4...5).contains(target.segments.count) && request.head.method == "POST":
             try await self.streamEndpoint.run(target, response)
-        default: try await Self.reply(response, 404, "404 page not found\n")
+        default: try await Self.reply(response, status: 404, text: "404 page not found\n")
         }
     }
 
     private func metrics(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
         let metrics = KubeletMetrics(context: self.context, provider: self.provider, pods: self.pods)
         guard let text = await metrics.text(target.segments.dropFirst()) else {
-            return try await Self.reply(response, 404, "404 page not found\n")
+            return try await Self.reply(response, status: 404, text: "404 page not found\n")
         }
-        try await Self.reply(response, 200, Array(text.utf8), type: "text/plain; version=0.0.4; charset=utf-8")
+        try await Self.reply(
+            response,
+            status: 200,
+            bytes: Array(text.utf8),
+            type: "text/plain; version=0.0.4; charset=utf-8"
+        )
     }
 
     /// The host's logs.
-    private static func logs(_ path: String, _ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
+    private static func logs(path: String, target: RequestTarget, to response: HTTPResponseWriter) async throws {
         let below = target.segments.dropFirst().joined(separator: "/")
         let isDirectory = path.prefix { $0 != "?" }.hasSuffix("/") && !below.isEmpty
         try await FileServer(directory: "/var/log").answer(isDirectory ? below + "/" : below, response)
@@ -93,14 +99,14 @@ struct KubeletHandler: HTTPHandler {
         StreamEndpoint(context: self.context, pods: self.pods, streams: self.streams)
     }
 
-    static func reply(_ response: HTTPResponseWriter, _ status: Int, _ text: String) async throws {
-        try await Self.reply(response, status, Array(text.utf8), type: "text/plain; charset=utf-8")
+    static func reply(_ response: HTTPResponseWriter, status: Int, text: String) async throws {
+        try await Self.reply(response, status: status, bytes: Array(text.utf8), type: "text/plain; charset=utf-8")
     }
 
     private static func reply(
         _ response: HTTPResponseWriter,
-        _ status: Int,
-        _ bytes: [UInt8],
+        status: Int,
+        bytes: [UInt8],
         type: String
     ) async throws {
         try await response.respond(

@@ -15,7 +15,7 @@ final class RuntimeStreams: Sendable {
     }
 
     /// Carries a request to the URL that the runtime gave for it, and back what comes of it.
-    func forward(_ url: String, _ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
+    func forward(_ url: String, request: HTTPServerRequest, response: HTTPResponseWriter) async throws {
         guard let (endpoint, path) = Self.parse(url) else {
             throw OperationError("the runtime's streaming URL \(url) cannot be used")
         }

@@ -13,10 +13,10 @@ struct StreamEndpoint {
     let pods: PodManager
     let streams: RuntimeStreams
 
-    func respond(_ target: RequestTarget, _ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
+    func respond(_ target: RequestTarget, request: HTTPServerRequest, to response: HTTPResponseWriter) async throws {
         let parts = target.segments
         guard let pod = self.pod(target) else {
-            return try await KubeletHandler.reply(response, 404, "pod does not exist\n")
+            return try await KubeletHandler.reply(response, status: 404, text: "pod does not exist\n")
         }
         do {
             let url: String
@@ -25,25 +25,25 @@ struct StreamEndpoint {
             } else {
                 guard let options = RemoteCommandOptions(target) else {
                     let text = "you must specify at least 1 of stdin, stdout, stderr\n"
-                    return try await KubeletHandler.reply(response, 400, text)
+                    return try await KubeletHandler.reply(response, status: 400, text: text)
                 }
-                url = try await self.remoteCommand(parts[0], pod, parts[parts.count - 1], options)
+                url = try await self.remoteCommand(parts[0], pod: pod, name: parts[parts.count - 1], options: options)
             }
-            try await self.streams.forward(url, request, response)
+            try await self.streams.forward(url, request: request, response: response)
         } catch let error as CRIError {
-            try await KubeletHandler.reply(response, Self.status(error.code ?? .internal), "\(error)\n")
+            try await KubeletHandler.reply(response, status: Self.status(error.code ?? .internal), text: "\(error)\n")
         } catch let error as OperationError {
-            try await KubeletHandler.reply(response, 500, "\(error)\n")
+            try await KubeletHandler.reply(response, status: 500, text: "\(error)\n")
         } catch let error as TransportError {
             guard !response.isOver else { return }
-            try await KubeletHandler.reply(response, 500, "\(error)\n")
+            try await KubeletHandler.reply(response, status: 500, text: "\(error)\n")
         }
     }
 
     /// Runs a command to its end and answers what it wrote.
     func run(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
         guard let pod = self.pod(target) else {
-            return try await KubeletHandler.reply(response, 404, "pod does not exist\n")
+            return try await KubeletHandler.reply(response, status: 404, text: "pod does not exist\n")
         }
         let command = (target.query["cmd"] ?? "").split(separator: " ").map(String.init)
         do {
@@ -52,13 +52,13 @@ struct StreamEndpoint {
             var text = String(decoding: result.stdout + result.stderr, as: UTF8.self)
             if result.exitCode != 0 {
                 text += "command '\(command.joined(separator: " "))' exited with \(result.exitCode): \n"
-                return try await KubeletHandler.reply(response, 500, text)
+                return try await KubeletHandler.reply(response, status: 500, text: text)
             }
-            try await KubeletHandler.reply(response, 200, text)
+            try await KubeletHandler.reply(response, status: 200, text: text)
         } catch let error as CRIError {
-            try await KubeletHandler.reply(response, Self.status(error.code ?? .internal), "\(error)\n")
+            try await KubeletHandler.reply(response, status: Self.status(error.code ?? .internal), text: "\(error)\n")
         } catch let error as OperationError {
-            try await KubeletHandler.reply(response, 500, "\(error)\n")
+            try await KubeletHandler.reply(response, status: 500, text: "\(error)\n")
         }
     }
 
@@ -80,9 +80,9 @@ struct StreamEndpoint {
 
     private func remoteCommand(
         _ kind: String,
-        _ pod: CoreV1.Pod,
-        _ name: String,
-        _ options: RemoteCommandOptions
+        pod: CoreV1.Pod,
+        name: String,
+        options: RemoteCommandOptions
     ) async throws -> String {
         let id = try await self.container(name, of: pod)
         guard kind == "attach" else {

@@ -40,11 +40,16 @@ struct PodConditions {
             sidecars: self.sidecars(initContainers)
         )
         let own = [
-            self.condition("PodReadyToStartContainers", isSandboxReady),
+            self.condition("PodReadyToStartContainers", isTrue: isSandboxReady),
             self.initialized(phase: phase, isInitialized: isInitialized, initContainers),
             self.ready(containersReady),
-            self.condition("ContainersReady", containersReady.isTrue, containersReady.reason, containersReady.message),
-            self.condition("PodScheduled", true),
+            self.condition(
+                "ContainersReady",
+                isTrue: containersReady.isTrue,
+                reason: containersReady.reason,
+                message: containersReady.message
+            ),
+            self.condition("PodScheduled", isTrue: true),
         ]
         return own + self.previous.filter { !Self.owned.contains($0.type) }
     }
@@ -65,13 +70,13 @@ struct PodConditions {
         isInitialized: Bool,
         _ statuses: [CoreV1.ContainerStatus]
     ) -> CoreV1.PodCondition {
-        if phase == "Succeeded" { return self.condition("Initialized", true, "PodCompleted") }
-        if isInitialized || statuses.isEmpty { return self.condition("Initialized", true) }
+        if phase == "Succeeded" { return self.condition("Initialized", isTrue: true, reason: "PodCompleted") }
+        if isInitialized || statuses.isEmpty { return self.condition("Initialized", isTrue: true) }
         let names = statuses.filter { $0.state.terminated?.exitCode != 0 && !($0.ready && $0.started == true) }.map(
             \.name
         )
         let text = "containers with incomplete status: [\(names.joined(separator: " "))]"
-        return self.condition("Initialized", false, "ContainersNotInitialized", text)
+        return self.condition("Initialized", isTrue: false, reason: "ContainersNotInitialized", message: text)
     }
 
     private static func readiness(
@@ -89,7 +94,12 @@ struct PodConditions {
 
     private func ready(_ containersReady: Judgement) -> CoreV1.PodCondition {
         guard containersReady.isTrue else {
-            return self.condition("Ready", false, containersReady.reason, containersReady.message)
+            return self.condition(
+                "Ready",
+                isTrue: false,
+                reason: containersReady.reason,
+                message: containersReady.message
+            )
         }
         let gates = self.pod.spec.readinessGates.map(\.conditionType)
         let complaints = gates.compactMap { gate -> String? in
@@ -100,16 +110,21 @@ struct PodConditions {
                 ? nil : "the status of pod readiness gate \"\(gate)\" is not \"True\", but \(condition.status)"
         }
         guard complaints.isEmpty else {
-            return self.condition("Ready", false, "ReadinessGatesNotReady", complaints.joined(separator: ", "))
+            return self.condition(
+                "Ready",
+                isTrue: false,
+                reason: "ReadinessGatesNotReady",
+                message: complaints.joined(separator: ", ")
+            )
         }
-        return self.condition("Ready", true)
+        return self.condition("Ready", isTrue: true)
     }
 
     private func condition(
         _ type: String,
-        _ isTrue: Bool,
-        _ reason: String = "",
-        _ message: String = ""
+        isTrue: Bool,
+        reason: String = "",
+        message: String = ""
     ) -> CoreV1.PodCondition {
         var condition = CoreV1.PodCondition()
         condition.type = type

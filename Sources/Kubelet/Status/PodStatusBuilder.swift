@@ -118,13 +118,13 @@ struct PodStatusBuilder {
         // An ephemeral container has no probes: nothing is said of its start, and it is never ready.
         if track.role != .ephemeral { status.started = false }
         guard let latest = self.observation.latest(container.name) else {
-            return self.statusWithoutContainer(container, status, track, old: old)
+            return self.statusWithoutContainer(container, status: status, track: track, old: old)
         }
         if !latest.image.isEmpty { status.image = latest.image }
         status.imageID = latest.imageID
         status.containerID = "\(self.node.runtimeName)://\(latest.id)"
         status.restartCount = latest.restartCount
-        self.fillResources(&status, container, latest, track)
+        self.fillResources(&status, container: container, latest: latest, track: track)
         if let before = self.observation.previous(to: latest) {
             status.lastState.terminated = self.terminated(before)
         } else if let old, old.containerID == status.containerID {
@@ -140,7 +140,7 @@ struct PodStatusBuilder {
             status.started = isTracked ? track.probes?.isStarted ?? false : false
             status.ready = isTracked && track.role != .initial ? track.probes?.isReady ?? false : false
         case .exited:
-            self.fillExited(&status, container, latest, track)
+            self.fillExited(&status, container: container, latest: latest, track: track)
         case .running, .created, .unknown:
             status.state.waiting = self.waiting(track)
         }
@@ -150,9 +150,9 @@ struct PodStatusBuilder {
     /// Fills in the feature-gated fields of a container status.
     private func fillResources(
         _ status: inout CoreV1.ContainerStatus,
-        _ container: CoreV1.Container,
-        _ latest: ObservedContainer,
-        _ track: ContainerTrack
+        container: CoreV1.Container,
+        latest: ObservedContainer,
+        track: ContainerTrack
     ) {
         let features = self.node.features
         if features.has(.supplementalGroupsPolicy) { status.user = latest.user }
@@ -165,9 +165,9 @@ struct PodStatusBuilder {
 
     private func fillExited(
         _ status: inout CoreV1.ContainerStatus,
-        _ container: CoreV1.Container,
-        _ latest: ObservedContainer,
-        _ track: ContainerTrack
+        container: CoreV1.Container,
+        latest: ObservedContainer,
+        track: ContainerTrack
     ) {
         let terminated = self.terminated(latest)
         // An init container that is through is as ready as it can be.
@@ -188,8 +188,8 @@ struct PodStatusBuilder {
     /// Nothing is known to the runtime: not yet, or no longer.
     private func statusWithoutContainer(
         _ container: CoreV1.Container,
-        _ status: CoreV1.ContainerStatus,
-        _ track: ContainerTrack,
+        status: CoreV1.ContainerStatus,
+        track: ContainerTrack,
         old: CoreV1.ContainerStatus?
     ) -> CoreV1.ContainerStatus {
         var status = status

@@ -25,10 +25,16 @@ struct PayloadBuilder {
         if let configMap = source.configMap {
             let name = configMap.localObjectReference.name
             let mode = configMap.defaultMode ?? Self.defaultMode
-            try self.addConfigMap(name, configMap.items, mode, configMap.optional, to: &payload)
+            try self.addConfigMap(name, items: configMap.items, mode: mode, optional: configMap.optional, to: &payload)
         } else if let secret = source.secret {
             let mode = secret.defaultMode ?? Self.defaultMode
-            try self.addSecret(secret.secretName, secret.items, mode, secret.optional, to: &payload)
+            try self.addSecret(
+                secret.secretName,
+                items: secret.items,
+                mode: mode,
+                optional: secret.optional,
+                to: &payload
+            )
         } else if let downward = source.downwardAPI {
             try self.addFields(downward.items, downward.defaultMode ?? Self.defaultMode, to: &payload)
         } else if let projected = source.projected {
@@ -47,11 +53,11 @@ struct PayloadBuilder {
     ) throws(OperationError) {
         if let configMap = projection.configMap {
             let name = configMap.localObjectReference.name
-            try self.addConfigMap(name, configMap.items, mode, configMap.optional, to: &payload)
+            try self.addConfigMap(name, items: configMap.items, mode: mode, optional: configMap.optional, to: &payload)
         }
         if let secret = projection.secret {
             let name = secret.localObjectReference.name
-            try self.addSecret(name, secret.items, mode, secret.optional, to: &payload)
+            try self.addSecret(name, items: secret.items, mode: mode, optional: secret.optional, to: &payload)
         }
         if let downward = projection.downwardAPI { try self.addFields(downward.items, mode, to: &payload) }
         if let projection = projection.serviceAccountToken, let token = self.tokens[projection.path] {
@@ -61,9 +67,9 @@ struct PayloadBuilder {
 
     private func addConfigMap(
         _ name: String,
-        _ items: [CoreV1.KeyToPath],
-        _ mode: Int32,
-        _ optional: Bool?,
+        items: [CoreV1.KeyToPath],
+        mode: Int32,
+        optional: Bool?,
         to payload: inout VolumePayload
     ) throws(OperationError) {
         guard let configMap = self.references.configMaps[name] else {
@@ -71,29 +77,29 @@ struct PayloadBuilder {
             throw OperationError("configmap \"\(name)\" not found")
         }
         let data = configMap.data.mapValues { Array($0.utf8) }.merging(configMap.binaryData) { text, _ in text }
-        try Self.add(data, items, mode, optional, kind: "config", to: &payload)
+        try Self.add(data, items: items, mode: mode, optional: optional, kind: "config", to: &payload)
     }
 
     private func addSecret(
         _ name: String,
-        _ items: [CoreV1.KeyToPath],
-        _ mode: Int32,
-        _ optional: Bool?,
+        items: [CoreV1.KeyToPath],
+        mode: Int32,
+        optional: Bool?,
         to payload: inout VolumePayload
     ) throws(OperationError) {
         guard let secret = self.references.secrets[name] else {
             if optional == true { return }
             throw OperationError("secret \"\(name)\" not found")
         }
-        try Self.add(secret.data, items, mode, optional, kind: "secret", to: &payload)
+        try Self.add(secret.data, items: items, mode: mode, optional: optional, kind: "secret", to: &payload)
     }
 
     /// All keys, or those that the items name.
     private static func add(
         _ data: [String: [UInt8]],
-        _ items: [CoreV1.KeyToPath],
-        _ mode: Int32,
-        _ optional: Bool?,
+        items: [CoreV1.KeyToPath],
+        mode: Int32,
+        optional: Bool?,
         kind: String,
         to payload: inout VolumePayload
     ) throws(OperationError) {

@@ -24,21 +24,23 @@ package struct AdmissionCompiler: Sendable {
 
     /// A condition or a validation, which comes to a truth value.
     package func condition(_ text: String) throws(Fault) -> CELProgram {
-        try self.compile(text, self.environment, [.bool])
+        try self.compile(text, environment: self.environment, results: [.bool])
     }
 
     /// A message.
     package func message(_ text: String) throws(Fault) -> CELProgram {
-        try self.compile(text, self.messageEnvironment, [.string])
+        try self.compile(text, environment: self.messageEnvironment, results: [.string])
     }
 
     /// An annotation for the audit log.
     package func annotation(_ text: String) throws(Fault) -> CELProgram {
-        try self.compile(text, self.environment, [.string, .null])
+        try self.compile(text, environment: self.environment, results: [.string, .null])
     }
 
     /// Anything.
-    package func any(_ text: String) throws(Fault) -> CELProgram { try self.compile(text, self.environment, []) }
+    package func any(_ text: String) throws(Fault) -> CELProgram {
+        try self.compile(text, environment: self.environment, results: [])
+    }
 
     /// A variable, which the expressions that are compiled after it may use; one that cannot be compiled is there
     /// for them all the same.
@@ -55,8 +57,8 @@ package struct AdmissionCompiler: Sendable {
 
     private func compile(
         _ text: String,
-        _ environment: CELEnvironment,
-        _ results: [CELType]
+        environment: CELEnvironment,
+        results: [CELType]
     ) throws(Fault) -> CELProgram {
         var environment = environment
         if let variables {

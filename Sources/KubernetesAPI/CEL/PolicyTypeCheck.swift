@@ -19,7 +19,9 @@ package enum PolicyTypeCheck {
             for (name, text) in [
                 ("expression", validation.expression), ("messageExpression", validation.messageExpression),
             ] where !text.isEmpty {
-                let complaints = kinds.compactMap { Self.complaint(text, policy, $0, resources) }
+                let complaints = kinds.compactMap {
+                    Self.complaint(text, policy: policy, kind: $0, resources: resources)
+                }
                 guard !complaints.isEmpty else { continue }
                 warnings.append(
                     AdmissionRegistrationV1.ExpressionWarning {
@@ -34,9 +36,9 @@ package enum PolicyTypeCheck {
 
     private static func complaint(
         _ text: String,
-        _ policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
-        _ kind: ResourceDefinition,
-        _ resources: ResourceRegistry
+        policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy,
+        kind: ResourceDefinition,
+        resources: ResourceRegistry
     ) -> String? {
         let params = policy.spec.paramKind.map { GroupVersionKind(apiVersion: $0.apiVersion, kind: $0.kind) }
         let schema = params.flatMap { resources.resource(of: $0)?.schema }

@@ -22,7 +22,7 @@ extension CustomKind {
         var pruner = SchemaPruner()
         pruner.prune(object: &value, schema)
         var embedded = EmbeddedObjects()
-        embedded.prune(&value, schema)
+        embedded.prune(&value, schema: schema)
         SchemaDefaulter.apply(to: &value, schema)
         return pruner.unknownFields + embedded.unknownFields
     }

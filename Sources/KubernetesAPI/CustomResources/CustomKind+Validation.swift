@@ -26,8 +26,8 @@ extension CustomKind {
             let detail = count < 0 ? "should be a non-negative integer" : "should be less than or equal to \(Int32.max)"
             errors.append(.invalid(FieldPath("." + path.joined(separator: ".")), .integer(count), detail))
         }
-        errors += EmbeddedObjects.errors(json, self.schema, SchemaPlace())
-        errors += ListElements.duplicates(json, self.schema, SchemaPlace())
+        errors += EmbeddedObjects.errors(in: json, schema: self.schema, at: SchemaPlace())
+        errors += ListElements.duplicates(json, schema: self.schema, at: SchemaPlace())
         guard self.schema.hasRules else { return errors }
         // Expressions are written for values that are what the schema says.
         guard !errors.contains(where: \.isStructural) else {

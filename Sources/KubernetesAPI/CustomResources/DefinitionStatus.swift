@@ -17,18 +17,30 @@ package enum DefinitionStatus {
         let (names, conflict) = Self.names(definition, taken)
         result.status.acceptedNames = names
         if let conflict {
-            result.set("NamesAccepted", "False", conflict.reason, conflict.message, now: now)
+            result.set("NamesAccepted", status: "False", reason: conflict.reason, message: conflict.message, now: now)
         } else {
-            result.set("NamesAccepted", "True", "NoConflicts", "no conflicts found", now: now)
+            result.set("NamesAccepted", status: "True", reason: "NoConflicts", message: "no conflicts found", now: now)
         }
         if conflict == nil || definition.isTrue("Established") {
             let message = "the initial names have been accepted"
-            result.set("Established", "True", "InitialNamesAccepted", message, now: now)
+            result.set("Established", status: "True", reason: "InitialNamesAccepted", message: message, now: now)
         } else {
-            result.set("Established", "False", "NotAccepted", "not all names are accepted", now: now)
+            result.set(
+                "Established",
+                status: "False",
+                reason: "NotAccepted",
+                message: "not all names are accepted",
+                now: now
+            )
         }
         if let (status, reason, message) = APIApproval(definition)?.condition {
-            result.set("KubernetesAPIApprovalPolicyConformant", status, reason, message, now: now)
+            result.set(
+                "KubernetesAPIApprovalPolicyConformant",
+                status: status,
+                reason: reason,
+                message: message,
+                now: now
+            )
         }
         return result.status
     }
@@ -40,7 +52,7 @@ package enum DefinitionStatus {
             definition.metadata.finalizers.append(Self.finalizer)
         }
         let message = "CustomResourceDefinition marked for deletion; CustomResource deletion will occur soon"
-        definition.set("Terminating", "True", "InstanceDeletionPending", message, now: now)
+        definition.set("Terminating", status: "True", reason: "InstanceDeletionPending", message: message, now: now)
     }
 
     /// Notes that objects may be stored in the version that the definition names for it.
@@ -71,13 +83,15 @@ package enum DefinitionStatus {
         let wanted = definition.spec.names
         var names = definition.status.acceptedNames
         var conflict: (reason: String, message: String)?
-        func isFree(_ name: String, _ accepted: String, _ others: Set<String>, _ reason: String) -> Bool {
+        func isFree(_ name: String, accepted: String, others: Set<String>, reason: String) -> Bool {
             guard name != accepted, others.contains(name) else { return true }
             conflict = (reason, "\(GoSyntax.quoted(name)) is already in use")
             return false
         }
-        if isFree(wanted.plural, names.plural, taken.resources, "PluralConflict") { names.plural = wanted.plural }
-        if isFree(wanted.singular, names.singular, taken.resources, "SingularConflict") {
+        if isFree(wanted.plural, accepted: names.plural, others: taken.resources, reason: "PluralConflict") {
+            names.plural = wanted.plural
+        }
+        if isFree(wanted.singular, accepted: names.singular, others: taken.resources, reason: "SingularConflict") {
             names.singular = wanted.singular
         }
         let refused = wanted.shortNames.filter { !names.shortNames.contains($0) && taken.resources.contains($0) }
@@ -88,8 +102,12 @@ package enum DefinitionStatus {
             let message = texts.count == 1 ? texts[0] : "[\(texts.joined(separator: ", "))]"
             conflict = ("ShortNamesConflict", message)
         }
-        if isFree(wanted.kind, names.kind, taken.kinds, "KindConflict") { names.kind = wanted.kind }
-        if isFree(wanted.listKind, names.listKind, taken.kinds, "ListKindConflict") { names.listKind = wanted.listKind }
+        if isFree(wanted.kind, accepted: names.kind, others: taken.kinds, reason: "KindConflict") {
+            names.kind = wanted.kind
+        }
+        if isFree(wanted.listKind, accepted: names.listKind, others: taken.kinds, reason: "ListKindConflict") {
+            names.listKind = wanted.listKind
+        }
         names.categories = wanted.categories
         return (names, conflict)
     }
@@ -97,7 +115,7 @@ package enum DefinitionStatus {
 
 extension APIExtensionsV1.CustomResourceDefinition {
     /// Sets a condition; its time changes with its status.
-    package mutating func set(_ type: String, _ status: String, _ reason: String, _ message: String, now: Instant) {
+    package mutating func set(_ type: String, status: String, reason: String, message: String, now: Instant) {
         let place = self.status.conditions.firstIndex { $0.type == type }
         let known = place.map { self.status.conditions[$0] }
         let condition = APIExtensionsV1.CustomResourceDefinitionCondition {

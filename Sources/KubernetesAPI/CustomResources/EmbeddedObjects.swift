@@ -6,14 +6,14 @@ struct EmbeddedObjects {
     private(set) var unknownFields: [String] = []
 
     /// Takes out of their metadata what no object's has. What is no metadata at all is left for `errors` to tell of.
-    mutating func prune(_ value: inout JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace = SchemaPlace()) {
+    mutating func prune(_ value: inout JSONValue, schema: StructuralSchema, at place: SchemaPlace = SchemaPlace()) {
         guard schema.hasEmbedded else { return }
         switch value {
         case .null, .bool, .integer, .double, .string: return
         case .array(var elements):
             guard let items = schema.items else { return }
             value = .null
-            for index in elements.indices { self.prune(&elements[index], items, place.index(index)) }
+            for index in elements.indices { self.prune(&elements[index], schema: items, at: place.index(index)) }
             value = .array(elements)
         case .object(var object):
             value = .null
@@ -30,7 +30,7 @@ struct EmbeddedObjects {
             }
             for name in object.keys {
                 guard let inner = schema.member(name), var member = object[name] else { continue }
-                self.prune(&member, inner, place.child(name))
+                self.prune(&member, schema: inner, at: place.child(name))
                 object[name] = member
             }
             value = .object(object)
@@ -38,16 +38,19 @@ struct EmbeddedObjects {
     }
 
     /// Validates embedded resources as Kubernetes objects.
-    static func errors(_ value: JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace) -> [FieldError] {
+    static func errors(in value: JSONValue, schema: StructuralSchema, at place: SchemaPlace) -> [FieldError] {
         guard schema.hasEmbedded else { return [] }
         switch value {
         case .null, .bool, .integer, .double, .string: return []
         case .array(let elements):
             guard let items = schema.items else { return [] }
-            return elements.enumerated().flatMap { Self.errors($0.element, items, place.index($0.offset)) }
+            return elements.enumerated().flatMap {
+                Self.errors(in: $0.element, schema: items, at: place.index($0.offset))
+            }
         case .object(let object):
             let inner = object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
-                schema.member(member.key).map { Self.errors(member.value, $0, place.child(member.key)) } ?? []
+                schema.member(member.key).map { Self.errors(in: member.value, schema: $0, at: place.child(member.key)) }
+                    ?? []
             }
             return (schema.isEmbedded ? Self.errors(object, place) : []) + inner
         }

@@ -15,18 +15,19 @@ enum ListElements {
     }
 
     /// The elements that stand in a list twice which may not.
-    static func duplicates(_ value: JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace) -> [FieldError] {
+    static func duplicates(_ value: JSONValue, schema: StructuralSchema, at place: SchemaPlace) -> [FieldError] {
         switch value {
         case .null, .bool, .integer, .double, .string: return []
         case .object(let object):
             return object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
-                schema.member(member.key).map { Self.duplicates(member.value, $0, place.child(member.key)) } ?? []
+                schema.member(member.key).map { Self.duplicates(member.value, schema: $0, at: place.child(member.key)) }
+                    ?? []
             }
         case .array(let elements):
-            var errors = Self.duplicates(elements, schema, place)
+            var errors = Self.duplicates(elements, schema: schema, at: place)
             if let items = schema.items {
                 for (index, element) in elements.enumerated() {
-                    errors += Self.duplicates(element, items, place.index(index))
+                    errors += Self.duplicates(element, schema: items, at: place.index(index))
                 }
             }
             return errors
@@ -35,8 +36,8 @@ enum ListElements {
 
     private static func duplicates(
         _ elements: [JSONValue],
-        _ schema: StructuralSchema,
-        _ place: SchemaPlace
+        schema: StructuralSchema,
+        at place: SchemaPlace
     ) -> [FieldError] {
         switch schema.listType {
         case "set":

@@ -14,21 +14,25 @@ extension ResourceDefinition {
         guard definition.isTrue("Established") else { return [] }
         let schemas = CustomKind.schemas(of: definition)
         return definition.spec.versions.filter(\.served).map { version in
-            Self(definition, version, CustomKind(definition, version, schemas: schemas))
+            Self(definition: definition, version: version, custom: CustomKind(definition, version, schemas: schemas))
         }
     }
 
     /// The resource in the version that is stored, served or not.
     package static func stored(by definition: APIExtensionsV1.CustomResourceDefinition) -> ResourceDefinition? {
         definition.spec.versions.first(where: \.storage).map { version in
-            Self(definition, version, CustomKind(definition, version, schemas: CustomKind.schemas(of: definition)))
+            Self(
+                definition: definition,
+                version: version,
+                custom: CustomKind(definition, version, schemas: CustomKind.schemas(of: definition))
+            )
         }
     }
 
     private init(
-        _ definition: APIExtensionsV1.CustomResourceDefinition,
-        _ version: APIExtensionsV1.CustomResourceDefinitionVersion,
-        _ custom: CustomKind
+        definition: APIExtensionsV1.CustomResourceDefinition,
+        version: APIExtensionsV1.CustomResourceDefinitionVersion,
+        custom: CustomKind
     ) {
         let names = definition.status.acceptedNames
         let kind = GroupVersionKind(group: definition.spec.group, version: version.name, kind: names.kind)

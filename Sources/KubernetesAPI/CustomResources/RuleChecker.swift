@@ -10,41 +10,41 @@ struct RuleChecker {
     static func errors(_ object: JSONValue, _ schema: StructuralSchema, from old: JSONValue?) -> [FieldError] {
         guard schema.hasRules else { return [] }
         var checker = Self()
-        checker.check(object, schema, SchemaPlace(), old: old)
+        checker.check(object, schema: schema, at: SchemaPlace(), old: old)
         return checker.errors
     }
 
     private mutating func check(
         _ value: JSONValue,
-        _ schema: StructuralSchema,
-        _ place: SchemaPlace,
+        schema: StructuralSchema,
+        at place: SchemaPlace,
         old: JSONValue?
     ) {
         guard schema.hasRules, value != .null else { return }
-        if !schema.programs.isEmpty { self.apply(schema, value, old, place) }
+        if !schema.programs.isEmpty { self.apply(schema, value: value, old: old, at: place) }
         switch value {
         case .null, .bool, .integer, .double, .string: break
         case .array(let elements):
             guard let items = schema.items, items.hasRules else { return }
             let olds = ListElements.olds(of: elements, from: old, schema)
             for (index, element) in elements.enumerated() {
-                self.check(element, items, place.index(index), old: olds[index])
+                self.check(element, schema: items, at: place.index(index), old: olds[index])
             }
         case .object(let object):
             let isMap = schema.additional != nil
             for member in object.members.sorted(by: { $0.key.precedesInBytes($1.key) }) {
                 guard let inner = schema.member(member.key) else { continue }
                 let innerPlace = isMap ? place.key(member.key) : place.child(member.key)
-                self.check(member.value, inner, innerPlace, old: old?[member.key])
+                self.check(member.value, schema: inner, at: innerPlace, old: old?[member.key])
             }
         }
     }
 
     private mutating func apply(
         _ schema: StructuralSchema,
-        _ value: JSONValue,
-        _ old: JSONValue?,
-        _ place: SchemaPlace
+        value: JSONValue,
+        old: JSONValue?,
+        at place: SchemaPlace
     ) {
         let current = RuleValues.value(value, schema)
         let before = old.map { RuleValues.value($0, schema) }
@@ -59,7 +59,7 @@ struct RuleChecker {
             self.costLeft -= min(outcome.cost, self.costLeft)
             switch outcome.result {
             case .success(.bool(true)): continue
-            case .success: self.refuse(rule, value, variables, place)
+            case .success: self.refuse(rule, value: value, variables: variables, at: place)
             case .failure(.costLimitExceeded):
                 let text =
                     self.costLeft == 0
@@ -77,9 +77,9 @@ struct RuleChecker {
 
     private mutating func refuse(
         _ rule: SchemaRule,
-        _ value: JSONValue,
-        _ variables: [String: CELValue],
-        _ place: SchemaPlace
+        value: JSONValue,
+        variables: [String: CELValue],
+        at place: SchemaPlace
     ) {
         var text = rule.shown
         if let program = rule.messageProgram {

@@ -47,11 +47,11 @@ struct RuleCosts {
         guard let bounds = SchemaBounds(bare, isResource: scope.isResource) else { return }
         for (index, rule) in rules.enumerated() {
             let place = path.child("x-kubernetes-validations").index(index)
-            if let cost = Self.estimate(rule["rule"], rule, scope, bounds) {
-                self.observe(cost.times(count ?? bounds.countMax), "rule", place)
+            if let cost = Self.estimate(rule["rule"], rule: rule, scope: scope, bounds: bounds) {
+                self.observe(cost.times(count ?? bounds.countMax), name: "rule", at: place)
             }
-            if let cost = Self.estimate(rule["messageExpression"], rule, scope, bounds) {
-                self.observe(cost, "messageExpression", place)
+            if let cost = Self.estimate(rule["messageExpression"], rule: rule, scope: scope, bounds: bounds) {
+                self.observe(cost, name: "messageExpression", at: place)
             }
         }
     }
@@ -67,15 +67,17 @@ struct RuleCosts {
 
     private static func estimate(
         _ text: JSONValue?,
-        _ rule: JSONValue,
-        _ scope: SchemaRule.Scope,
-        _ bounds: SchemaBounds
+        rule: JSONValue,
+        scope: SchemaRule.Scope,
+        bounds: SchemaBounds
     ) -> UInt64? {
-        guard let text = text?.string, let program = try? SchemaRule.compile(text, rule, scope) else { return nil }
+        guard let text = text?.string, let program = try? SchemaRule.compile(text, json: rule, scope: scope) else {
+            return nil
+        }
         return program.estimatedCost(in: SchemaRule.environment(rule, scope), bounds: bounds.bounds)
     }
 
-    private mutating func observe(_ cost: UInt64, _ name: String, _ place: FieldPath) {
+    private mutating func observe(_ cost: UInt64, name: String, at place: FieldPath) {
         let path = place.child(name)
         self.total = self.total.plus(cost)
         if !self.isKnown, cost > Self.expressionLimit {

@@ -8,17 +8,17 @@ enum RuleDeclarations {
         let scope = SchemaRule.Scope(schema: schema, isResource: isRoot || schema.isEmbedded)
         let place = path.child("x-kubernetes-validations")
         return rules.enumerated().flatMap { index, rule in
-            Self.errors(rule, place.index(index), scope)
+            Self.errors(in: rule, at: place.index(index), scope: scope)
         }
     }
 
-    private static func errors(_ json: JSONValue, _ path: FieldPath, _ scope: SchemaRule.Scope) -> [FieldError] {
+    private static func errors(in json: JSONValue, at path: FieldPath, scope: SchemaRule.Scope) -> [FieldError] {
         var errors: [FieldError] = []
         let text = json["rule"]?.string ?? ""
         if text.allSatisfy(\.isWhitespace) {
             errors.append(.required(path.child("rule"), "rule is not specified"))
         } else {
-            errors += Self.compile(text, .bool, json, path.child("rule"), scope)
+            errors += Self.compile(text, wanted: .bool, json: json, at: path.child("rule"), scope: scope)
         }
         if let message = json["message"]?.string, !message.isEmpty {
             if message.allSatisfy(\.isWhitespace) {
@@ -31,7 +31,13 @@ enum RuleDeclarations {
             errors.append(.required(path.child("message"), "message must be specified if rule contains line breaks"))
         }
         if let expression = json["messageExpression"]?.string {
-            errors += Self.compile(expression, .string, json, path.child("messageExpression"), scope)
+            errors += Self.compile(
+                expression,
+                wanted: .string,
+                json: json,
+                at: path.child("messageExpression"),
+                scope: scope
+            )
         }
         if let reason = json["reason"]?.string, SchemaRule.reasons[reason] == nil {
             let supported = ["FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"]
@@ -46,13 +52,13 @@ enum RuleDeclarations {
 
     private static func compile(
         _ text: String,
-        _ wanted: CELType,
-        _ json: JSONValue,
-        _ path: FieldPath,
-        _ scope: SchemaRule.Scope
+        wanted: CELType,
+        json: JSONValue,
+        at path: FieldPath,
+        scope: SchemaRule.Scope
     ) -> [FieldError] {
         do throws(CELCompileError) {
-            let program = try SchemaRule.compile(text, json, scope)
+            let program = try SchemaRule.compile(text, json: json, scope: scope)
             guard program.type != wanted else { return [] }
             let noun = wanted == .bool ? "bool" : "string"
             return [.invalid(path, text, "cel expression must evaluate to a \(noun)")]

@@ -116,10 +116,10 @@ struct SchemaDeclarationRules {
             }
             return
         }
-        self.checkMapKeys(keys, schema["items"] ?? [:], path)
+        self.checkMapKeys(keys, items: schema["items"] ?? [:], at: path)
     }
 
-    private mutating func checkMapKeys(_ keys: [String], _ items: JSONValue, _ path: FieldPath) {
+    private mutating func checkMapKeys(_ keys: [String], items: JSONValue, at path: FieldPath) {
         let place = path.child("x-kubernetes-list-map-keys")
         if keys.isEmpty {
             self.errors.append(.required(place, "must not be empty if x-kubernetes-list-type is map"))

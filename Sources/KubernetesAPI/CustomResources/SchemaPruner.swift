@@ -7,20 +7,20 @@ struct SchemaPruner {
 
     /// Prunes a whole object, whose `apiVersion`, `kind` and `metadata` stay.
     mutating func prune(object: inout JSONValue, _ schema: StructuralSchema) {
-        self.prune(&object, schema, "", isResource: true)
+        self.prune(&object, schema: schema, at: "", isResource: true)
         self.unknownFields.sort { $0.precedesInBytes($1) }
     }
 
     /// Prunes a part of an object.
     mutating func prune(value: inout JSONValue, _ schema: StructuralSchema) {
-        self.prune(&value, schema, "", isResource: false)
+        self.prune(&value, schema: schema, at: "", isResource: false)
     }
 
     /// - Parameter isKept: the value is an element of a list that keeps what it does not know.
     private mutating func prune(
         _ value: inout JSONValue,
-        _ schema: StructuralSchema?,
-        _ path: String,
+        schema: StructuralSchema?,
+        at path: String,
         isResource: Bool,
         isKept: Bool = false
     ) {
@@ -32,7 +32,13 @@ struct SchemaPruner {
             if isKept, schema?.items == nil { return }
             value = .null
             for index in elements.indices {
-                self.prune(&elements[index], schema?.items, "\(path)[\(index)]", isResource: false, isKept: isKept)
+                self.prune(
+                    &elements[index],
+                    schema: schema?.items,
+                    at: "\(path)[\(index)]",
+                    isResource: false,
+                    isKept: isKept
+                )
             }
             value = .array(elements)
         case .object(var object):
@@ -44,7 +50,7 @@ struct SchemaPruner {
                 let place = path.isEmpty ? name : "\(path).\(name)"
                 if let schema, schema.properties[name] != nil || schema.additional != nil {
                     guard var member = object[name] else { continue }
-                    self.prune(&member, schema.member(name), place, isResource: false)
+                    self.prune(&member, schema: schema.member(name), at: place, isResource: false)
                     object[name] = member
                 } else if !isKept {
                     self.unknownFields.append(place)

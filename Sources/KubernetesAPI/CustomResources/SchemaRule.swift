@@ -21,7 +21,9 @@ struct SchemaRule: Sendable {
 
     /// Nil where the rule cannot be used: what is wrong with it, its definition was told.
     init?(_ json: JSONValue, _ scope: Scope) {
-        guard let text = json["rule"]?.string, let program = try? Self.compile(text, json, scope) else { return nil }
+        guard let text = json["rule"]?.string, let program = try? Self.compile(text, json: json, scope: scope) else {
+            return nil
+        }
         self.text = text
         self.message = json["message"]?.string ?? ""
         self.reason = Self.reasons[json["reason"]?.string ?? ""] ?? .invalid
@@ -29,7 +31,9 @@ struct SchemaRule: Sendable {
         self.isOldOptional = json["optionalOldSelf"]?.bool ?? false
         self.isTransition = Self.names("oldSelf", in: text)
         self.program = program
-        self.messageProgram = json["messageExpression"]?.string.flatMap { try? Self.compile($0, json, scope) }
+        self.messageProgram = json["messageExpression"]?.string.flatMap {
+            try? Self.compile($0, json: json, scope: scope)
+        }
     }
 
     static let reasons: [String: FieldError.Code] = [
@@ -51,7 +55,7 @@ struct SchemaRule: Sendable {
     }
 
     /// - Throws: `CELCompileError`.
-    static func compile(_ text: String, _ json: JSONValue, _ scope: Scope) throws(CELCompileError) -> CELProgram {
+    static func compile(_ text: String, json: JSONValue, scope: Scope) throws(CELCompileError) -> CELProgram {
         try CELProgram(text, environment: Self.environment(json, scope))
     }
 }

@@ -1,17 +1,22 @@
 extension SchemaValidator {
-    mutating func validate(_ text: String, _ rules: SchemaRuleSet, _ place: SchemaPlace) {
+    mutating func validate(_ text: String, rules: SchemaRuleSet, at place: SchemaPlace) {
         let length = text.unicodeScalars.count
         if let most = rules.maxLength, length > most {
             self.add(.tooLong(place.path, max: Int(clamping: most)))
         }
         if let least = rules.minLength, length < least {
-            self.add(place, .invalid, .string(text), "should be at least \(least) chars long")
+            self.add(place, code: .invalid, value: .string(text), text: "should be at least \(least) chars long")
         }
         if let pattern = rules.pattern, !(rules.expression?.matches(text) ?? true) {
-            self.add(place, .invalid, .string(text), "should match '\(pattern)'")
+            self.add(place, code: .invalid, value: .string(text), text: "should match '\(pattern)'")
         }
         if let format = rules.format, !SchemaFormat.isValid(text, format) {
-            self.add(place, .typeInvalid, .string(text), "must be of type \(format): \(GoSyntax.quoted(text))")
+            self.add(
+                place,
+                code: .typeInvalid,
+                value: .string(text),
+                text: "must be of type \(format): \(GoSyntax.quoted(text))"
+            )
         }
     }
 
@@ -21,20 +26,20 @@ extension SchemaValidator {
         if let divisor = rules.multipleOf, divisor > 0 {
             let quotient = number / divisor
             if quotient != quotient.rounded() {
-                self.add(place, .invalid, shown, "should be a multiple of \(GoNumber.text(divisor))")
+                self.add(place, code: .invalid, value: shown, text: "should be a multiple of \(GoNumber.text(divisor))")
             }
         }
         if let most = rules.maximum, rules.isMaximumExclusive ? number >= most : number > most {
             let relation = rules.isMaximumExclusive ? "less than" : "less than or equal to"
-            self.add(place, .invalid, shown, "should be \(relation) \(GoNumber.text(most))")
+            self.add(place, code: .invalid, value: shown, text: "should be \(relation) \(GoNumber.text(most))")
         }
         if let least = rules.minimum, rules.isMinimumExclusive ? number <= least : number < least {
             let relation = rules.isMinimumExclusive ? "greater than" : "greater than or equal to"
-            self.add(place, .invalid, shown, "should be \(relation) \(GoNumber.text(least))")
+            self.add(place, code: .invalid, value: shown, text: "should be \(relation) \(GoNumber.text(least))")
         }
     }
 
-    mutating func validateOptions(_ value: JSONValue, _ rules: SchemaRuleSet, _ place: SchemaPlace) {
+    mutating func validateOptions(_ value: JSONValue, rules: SchemaRuleSet, at place: SchemaPlace) {
         guard !rules.options.isEmpty, !rules.options.contains(where: { $0.hasSameContent(as: value) }) else { return }
         let supported = rules.options.map { $0.string ?? $0.text }
         let list = supported.map(GoSyntax.quoted).joined(separator: ", ")

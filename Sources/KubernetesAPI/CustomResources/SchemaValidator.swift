@@ -12,35 +12,40 @@ struct SchemaValidator {
     /// - Parameter old: the object before the change; nil where it is new.
     static func errors(_ object: JSONValue, _ schema: StructuralSchema, from old: JSONValue? = nil) -> [FieldError] {
         var validator = Self()
-        validator.validate(object, schema, SchemaPlace(), old: old)
+        validator.validate(object, schema: schema, at: SchemaPlace(), old: old)
         return validator.errors
     }
 
     mutating func validate(
         _ value: JSONValue,
-        _ schema: StructuralSchema,
-        _ place: SchemaPlace,
+        schema: StructuralSchema,
+        at place: SchemaPlace,
         old: JSONValue?,
         isNested: Bool = false
     ) {
         if let old, old == value { return }
         guard self.errors.count < Self.errorsMax else { return }
         if !isNested, let fault = SchemaTypes.fault(value, schema) {
-            return self.add(place, .typeInvalid, .string(fault.found), "must be of type \(fault.wanted)\(fault.shown)")
+            return self.add(
+                place,
+                code: .typeInvalid,
+                value: .string(fault.found),
+                text: "must be of type \(fault.wanted)\(fault.shown)"
+            )
         }
         if value == .null { return }
-        self.validateCombinations(value, schema.rules, place)
+        self.validateCombinations(value, rules: schema.rules, at: place)
         switch value {
-        case .string(let text): self.validate(text, schema.rules, place)
+        case .string(let text): self.validate(text, rules: schema.rules, at: place)
         case .integer, .double: self.validate(number: value, schema.rules, place)
-        case .array(let elements): self.validate(elements, schema, place, old: old)
+        case .array(let elements): self.validate(elements, schema: schema, at: place, old: old)
         case .object, .bool, .null: break
         }
-        self.validateOptions(value, schema.rules, place)
-        if case .object(let object) = value { self.validate(object, schema, place, old: old) }
+        self.validateOptions(value, rules: schema.rules, at: place)
+        if case .object(let object) = value { self.validate(object, schema: schema, at: place, old: old) }
     }
 
-    mutating func add(_ place: SchemaPlace, _ code: FieldError.Code, _ value: BadValue, _ text: String) {
+    mutating func add(_ place: SchemaPlace, code: FieldError.Code, value: BadValue, text: String) {
         self.errors.append(FieldError(code, place.path, value, "\(place.name) in body \(text)"))
     }
 
@@ -52,44 +57,54 @@ struct SchemaValidator {
 
     private mutating func validate(
         _ elements: [JSONValue],
-        _ schema: StructuralSchema,
-        _ place: SchemaPlace,
+        schema: StructuralSchema,
+        at place: SchemaPlace,
         old: JSONValue?
     ) {
         if let items = schema.items {
             let olds = ListElements.olds(of: elements, from: old, schema)
             for (index, element) in elements.enumerated() {
-                self.validate(element, items, place.index(index), old: olds[index])
+                self.validate(element, schema: items, at: place.index(index), old: olds[index])
             }
         }
         let rules = schema.rules
         if let least = rules.minItems, elements.count < least {
-            self.add(place, .invalid, .integer(elements.count), "should have at least \(least) items")
+            self.add(
+                place,
+                code: .invalid,
+                value: .integer(elements.count),
+                text: "should have at least \(least) items"
+            )
         }
         if let most = rules.maxItems, elements.count > most {
             self.add(.tooMany(place.path, count: elements.count, max: Int(clamping: most)))
         }
         if rules.isUnique, Set(elements).count < elements.count {
-            self.add(place, .invalid, BadValue(.array(elements)), "shouldn't contain duplicates")
+            self.add(place, code: .invalid, value: BadValue(.array(elements)), text: "shouldn't contain duplicates")
         }
     }
 
     private mutating func validate(
         _ object: JSONObject,
-        _ schema: StructuralSchema,
-        _ place: SchemaPlace,
+        schema: StructuralSchema,
+        at place: SchemaPlace,
         old: JSONValue?
     ) {
         let rules = schema.rules
         if let least = rules.minProperties, object.count < least {
-            self.add(place, .invalid, .integer(object.count), "should have at least \(least) properties")
+            self.add(
+                place,
+                code: .invalid,
+                value: .integer(object.count),
+                text: "should have at least \(least) properties"
+            )
         }
         if let most = rules.maxProperties, object.count > most {
             self.add(.tooMany(place.path, count: object.count, max: Int(clamping: most)))
         }
         for member in object.members.sorted(by: { $0.key.precedesInBytes($1.key) }) {
             guard let known = schema.member(member.key) else { continue }
-            self.validate(member.value, known, place.child(member.key), old: old?[member.key])
+            self.validate(member.value, schema: known, at: place.child(member.key), old: old?[member.key])
         }
         for name in rules.required where object[name] == nil {
             self.add(.required(place.child(name).path))
@@ -98,10 +113,10 @@ struct SchemaValidator {
 
     // MARK: Schemas beside each other
 
-    private mutating func validateCombinations(_ value: JSONValue, _ rules: SchemaRuleSet, _ place: SchemaPlace) {
+    private mutating func validateCombinations(_ value: JSONValue, rules: SchemaRuleSet, at place: SchemaPlace) {
         func errors(_ schema: StructuralSchema) -> [FieldError] {
             var validator = Self()
-            validator.validate(value, schema, place, old: nil, isNested: schema.type.isEmpty)
+            validator.validate(value, schema: schema, at: place, old: nil, isNested: schema.type.isEmpty)
             return validator.errors
         }
         if !rules.anyOf.isEmpty {

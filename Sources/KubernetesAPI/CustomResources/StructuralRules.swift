@@ -17,12 +17,12 @@ struct StructuralRules {
     /// The violations in a schema, ordered by message.
     static func errors(_ schema: JSONValue, _ path: FieldPath) -> [FieldError] {
         var rules = Self()
-        rules.check(schema, .root, path)
-        rules.checkCompleteness(schema, schema, path)
+        rules.check(schema, level: .root, at: path)
+        rules.checkCompleteness(schema, schema: schema, at: path)
         return rules.errors.sorted { $0.description < $1.description }
     }
 
-    private mutating func check(_ schema: JSONValue, _ level: Level, _ path: FieldPath) {
+    private mutating func check(_ schema: JSONValue, level: Level, at path: FieldPath) {
         let type = schema["type"]?.string ?? ""
         let isEmbedded = schema.flag("x-kubernetes-embedded-resource")
         let isIntOrString = schema.flag("x-kubernetes-int-or-string")
@@ -30,14 +30,14 @@ struct StructuralRules {
         if type == "array", schema["items"] == nil {
             self.errors.append(.required(path.child("items"), "must be specified"))
         }
-        if let items = schema["items"] { self.check(items, .item, path.child("items")) }
+        if let items = schema["items"] { self.check(items, level: .item, at: path.child("items")) }
         for member in schema["properties"]?.object ?? [:] {
-            self.check(member.value, .field, path.child("properties").key(member.key))
+            self.check(member.value, level: .field, at: path.child("properties").key(member.key))
         }
         if let additional = schema["additionalProperties"] {
             let place = path.child("additionalProperties")
             if level == .root { self.errors.append(.forbidden(place, "must not be used at the root")) }
-            if additional.object != nil { self.check(additional, .field, place) }
+            if additional.object != nil { self.check(additional, level: .field, at: place) }
             if isEmbedded {
                 let text = "must not be used if x-kubernetes-embedded-resource is set"
                 self.errors.append(.forbidden(place, text))
@@ -60,7 +60,7 @@ struct StructuralRules {
         if level == .root, !type.isEmpty, type != "object" {
             self.errors.append(.invalid(path.child("type"), type, "must be object at the root"))
         }
-        self.checkTypeMembers(schema, level, path, isResource: level == .root || isEmbedded)
+        self.checkTypeMembers(schema, level: level, at: path, isResource: level == .root || isEmbedded)
         if isEmbedded, !keepsUnknown, schema["properties"]?.object?.isEmpty ?? true {
             let text =
                 "must not be empty if x-kubernetes-embedded-resource is true without "
@@ -69,7 +69,7 @@ struct StructuralRules {
         }
     }
 
-    private mutating func checkTypeMembers(_ schema: JSONValue, _ level: Level, _ path: FieldPath, isResource: Bool) {
+    private mutating func checkTypeMembers(_ schema: JSONValue, level: Level, at path: FieldPath, isResource: Bool) {
         let properties = path.child("properties")
         if isResource {
             for (name, type) in [("kind", "string"), ("apiVersion", "string"), ("metadata", "object")] {
@@ -140,27 +140,27 @@ struct StructuralRules {
     }
 
     /// Checks that everything named inside a logical junctor is also declared outside of it.
-    private mutating func checkCompleteness(_ rules: JSONValue, _ schema: JSONValue, _ path: FieldPath) {
+    private mutating func checkCompleteness(_ rules: JSONValue, schema: JSONValue, at path: FieldPath) {
         for name in ["anyOf", "allOf", "oneOf"] {
             for (index, nested) in (rules[name]?.array ?? []).enumerated() {
-                self.checkDeclared(nested, schema, path, path.child(name).index(index))
+                self.checkDeclared(nested, schema: schema, at: path, nestedPath: path.child(name).index(index))
             }
         }
-        if let not = rules["not"] { self.checkDeclared(not, schema, path, path.child("not")) }
-        if let items = rules["items"] { self.checkCompleteness(items, items, path.child("items")) }
+        if let not = rules["not"] { self.checkDeclared(not, schema: schema, at: path, nestedPath: path.child("not")) }
+        if let items = rules["items"] { self.checkCompleteness(items, schema: items, at: path.child("items")) }
         for member in rules["properties"]?.object ?? [:] {
-            self.checkCompleteness(member.value, member.value, path.child("properties").key(member.key))
+            self.checkCompleteness(member.value, schema: member.value, at: path.child("properties").key(member.key))
         }
         if let additional = rules["additionalProperties"], additional.object != nil {
-            self.checkCompleteness(additional, additional, path.child("additionalProperties"))
+            self.checkCompleteness(additional, schema: additional, at: path.child("additionalProperties"))
         }
     }
 
     private mutating func checkDeclared(
         _ nested: JSONValue,
-        _ schema: JSONValue?,
-        _ path: FieldPath,
-        _ nestedPath: FieldPath
+        schema: JSONValue?,
+        at path: FieldPath,
+        nestedPath: FieldPath
     ) {
         if nested["items"] != nil, schema?["items"] == nil {
             let text = "because it is defined in \(nestedPath.child("items"))"
@@ -173,11 +173,11 @@ struct StructuralRules {
                 self.errors.append(.required(place, "because it is defined in \(nestedPlace)"))
                 continue
             }
-            self.checkDeclared(member.value, declared, place, nestedPlace)
+            self.checkDeclared(member.value, schema: declared, at: place, nestedPath: nestedPlace)
         }
         for name in ["anyOf", "allOf", "oneOf"] {
             for (index, inner) in (nested[name]?.array ?? []).enumerated() {
-                self.checkDeclared(inner, schema, path, nestedPath.child(name).index(index))
+                self.checkDeclared(inner, schema: schema, at: path, nestedPath: nestedPath.child(name).index(index))
             }
         }
     }

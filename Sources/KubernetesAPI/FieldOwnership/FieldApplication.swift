@@ -51,7 +51,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         var result = managers
         let fields = FieldSet(of: config).subtractingTrees(self.ignored)
         result.owned[self.key] = FieldManagers.Owned(fields: fields, apiVersion: self.apiVersion, time: last?.time)
-        let applied = try self.prune(live.merging(config), result, last)
+        let applied = try self.prune(live.merging(config), managers: result, last: last)
         try result.settle(except: self.key, isForced: self.isForced) { version in
             guard let old = try self.convert(live, version), let new = try self.convert(applied, version) else {
                 return nil
@@ -67,12 +67,17 @@ package struct FieldApplication<Schema: OwnershipSchema> {
     }
 
     /// Removes what the manager applied before, unless it does again or somebody else owns it.
-    private func prune(_ merged: Tree, _ managers: FieldManagers, _ last: FieldManagers.Owned?) throws -> Tree {
+    private func prune(_ merged: Tree, managers: FieldManagers, last: FieldManagers.Owned?) throws -> Tree {
         guard let last, !last.fields.isEmpty, let merged = try self.convert(merged, last.apiVersion) else {
             return merged
         }
         let before = last.fields.withStructs(merged.schema)
-        let pruned = try self.addingBackOwned(merged, merged.removing(before), last.apiVersion, managers)
+        let pruned = try self.addingBackOwned(
+            merged,
+            pruned: merged.removing(before),
+            prunedVersion: last.apiVersion,
+            managers: managers
+        )
         guard let pruned = try self.convert(pruned, last.apiVersion) else { return merged }
         // What nobody owned may be inside of what was removed: it stays.
         let gone = FieldSet(of: merged).withStructs(merged.schema)
@@ -84,9 +89,9 @@ package struct FieldApplication<Schema: OwnershipSchema> {
     /// Restores pruned fields that a manager still owns, in whichever API version it uses.
     private func addingBackOwned(
         _ merged: Tree,
-        _ pruned: Tree,
-        _ prunedVersion: String,
-        _ managers: FieldManagers
+        pruned: Tree,
+        prunedVersion: String,
+        managers: FieldManagers
     ) throws -> Tree {
         var owned: [String: FieldSet] = [:]
         for manager in managers.owned.values {

@@ -43,7 +43,7 @@ struct FieldChanges {
             let (olds, news) = (old?.elements ?? [], new?.elements ?? [])
             if olds.isEmpty, news.isEmpty {
                 changes.kinds = .modified
-            } else if let inside = Self.inside(some, olds, news) {
+            } else if let inside = Self.inside(some, olds: olds, news: news) {
                 changes.inside = inside
             } else {
                 changes.kinds = .modified
@@ -60,20 +60,20 @@ struct FieldChanges {
         _ news: [OwnershipMember<Tree>]
     ) -> [(element: FieldPathElement, changes: FieldChanges)] {
         var found: [(element: FieldPathElement, changes: FieldChanges)] = []
-        func note(_ name: String, _ old: Tree?, _ new: Tree?) {
+        func note(_ name: String, old: Tree?, new: Tree?) {
             let changes = Self.between(old, new)
             if !changes.isEmpty { found.append((.member(name), changes)) }
         }
         var (o, n) = (0, 0)
         while o < olds.count || n < news.count {
             if o < olds.count, n < news.count, olds[o].name == news[n].name {
-                note(olds[o].name, olds[o].value, news[n].value)
+                note(olds[o].name, old: olds[o].value, new: news[n].value)
                 (o, n) = (o + 1, n + 1)
             } else if n == news.count || (o < olds.count && olds[o].name.precedesInBytes(news[n].name)) {
-                note(olds[o].name, olds[o].value, nil)
+                note(olds[o].name, old: olds[o].value, new: nil)
                 o += 1
             } else {
-                note(news[n].name, nil, news[n].value)
+                note(news[n].name, old: nil, new: news[n].value)
                 n += 1
             }
         }
@@ -84,8 +84,8 @@ struct FieldChanges {
     /// are compared as one.
     private static func inside<Tree: OwnershipTree>(
         _ list: Tree,
-        _ olds: [Tree],
-        _ news: [Tree]
+        olds: [Tree],
+        news: [Tree]
     ) -> [(element: FieldPathElement, changes: FieldChanges)]? {
         guard let oldSteps = list.steps(to: olds), let newSteps = list.steps(to: news) else { return nil }
         let oldBySteps = Dictionary(grouping: olds.indices, by: { oldSteps[$0] })

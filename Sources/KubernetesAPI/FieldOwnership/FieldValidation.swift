@@ -6,7 +6,7 @@ struct FieldValidation {
     /// The errors as one text, in the words of structured-merge-diff; nil where there are none.
     static func text<Schema: OwnershipSchema>(of tree: JSONTree<Schema>) -> String? {
         var validation = FieldValidation()
-        validation.check(tree.value, tree.schema, "")
+        validation.check(tree.value, schema: tree.schema, at: "")
         guard validation.errors.count > 1 else { return validation.errors.first }
         return (["errors:"] + validation.errors.map { "  " + $0 }).joined(separator: "\n")
     }
@@ -15,7 +15,7 @@ struct FieldValidation {
         self.errors.append(path.isEmpty ? message : "\(path): \(message)")
     }
 
-    private mutating func check<Schema: OwnershipSchema>(_ value: JSONValue, _ schema: Schema, _ path: String) {
+    private mutating func check<Schema: OwnershipSchema>(_ value: JSONValue, schema: Schema, at path: String) {
         guard value != .null else { return }
         switch schema.structure(of: value) {
         case .members, .free, .whole(.object): self.checkMembers(of: value, schema, path)
@@ -47,7 +47,7 @@ struct FieldValidation {
                 // What follows is not looked at, as in Kubernetes.
                 return self.fail("\(path).\(member.key)", "field not declared in schema")
             }
-            self.check(member.value, rules, "\(path).\(member.key)")
+            self.check(member.value, schema: rules, at: "\(path).\(member.key)")
         }
     }
 
@@ -73,7 +73,7 @@ struct FieldValidation {
                 step = found
                 if !seen.insert(step).inserted { self.fail(path, "duplicate entries for key \(step)") }
             }
-            self.check(element, rules, "\(path)\(step)")
+            self.check(element, schema: rules, at: "\(path)\(step)")
         }
     }
 

@@ -2,11 +2,11 @@ extension JSONTree {
     /// The object with what a configuration says of it: nothing is removed, and where both have a value, the
     /// configuration's stays.
     package func merging(_ config: JSONTree) -> JSONTree {
-        JSONTree(Self.merge(self.value, config.value, self.schema) ?? .null, self.schema)
+        JSONTree(Self.merge(live: self.value, config: config.value, schema: self.schema) ?? .null, self.schema)
     }
 
     /// - Returns: nil where nothing is left of both.
-    private static func merge(_ live: JSONValue, _ config: JSONValue, _ schema: Schema) -> JSONValue? {
+    private static func merge(live: JSONValue, config: JSONValue, schema: Schema) -> JSONValue? {
         switch schema.structure(of: config) {
         case .whole: return config
         case .members, .free:
@@ -19,14 +19,14 @@ extension JSONTree {
                     merged[member.key] = member.value
                     continue
                 }
-                merged[member.key] = Self.merge(held, member.value, rules)
+                merged[member.key] = Self.merge(live: held, config: member.value, schema: rules)
             }
             if merged.isEmpty { return nil }
             return .object(merged)
         case .set, .keyed:
             let (lives, configs) = (live.array ?? [], config.array ?? [])
             if lives.isEmpty, configs.isEmpty { return config }
-            let merged = Self.merge(lives, configs, JSONTree(config, schema))
+            let merged = Self.merge(live: lives, config: configs, schema: JSONTree(config, schema))
             if merged.isEmpty { return nil }
             return .array(merged)
         }
@@ -34,7 +34,7 @@ extension JSONTree {
 
     /// Elements that only the live list has keep their places between those that both have; those that the
     /// configuration has stand in its order.
-    private static func merge(_ lives: [JSONValue], _ configs: [JSONValue], _ list: JSONTree) -> [JSONValue] {
+    private static func merge(lives: [JSONValue], configs: [JSONValue], list: JSONTree) -> [JSONValue] {
         guard let rules = list.schema.element,
             let liveSteps = list.steps(to: lives.map { JSONTree($0, rules) }),
             let configSteps = list.steps(to: configs.map { JSONTree($0, rules) })
@@ -58,7 +58,7 @@ extension JSONTree {
             let step = configSteps[c]
             // Of several with the same keys none is the one to be merged with: the configuration's replaces them.
             if let places = livePlaces[step], places.count == 1, let place = places.first {
-                if let both = Self.merge(lives[place], configs[c], rules) { merged.append(both) }
+                if let both = Self.merge(live: lives[place], config: configs[c], schema: rules) { merged.append(both) }
             } else {
                 merged.append(configs[c])
             }

@@ -22,8 +22,10 @@ package struct MessageJSONDecoder {
         _ schema: MessageSchema,
         owner: MessageSchema
     ) throws(JSONError) -> Message {
-        if let form = JSONForm(schema) { return try self.form(form, value, schema, owner: owner) }
-        guard case .object(let object) = value else { throw self.mismatch(value, Self.goName(schema), owner) }
+        if let form = JSONForm(schema) { return try self.form(form, value: value, schema: schema, owner: owner) }
+        guard case .object(let object) = value else {
+            throw self.mismatch(value, type: Self.goName(schema), owner: owner)
+        }
         var message = Message(schema)
         for member in object {
             let isTypeMeta = schema.isKind && (member.key == "kind" || member.key == "apiVersion")
@@ -34,7 +36,7 @@ package struct MessageJSONDecoder {
             if isTypeMeta {
                 // An object within another may say what it is; that follows from its place.
                 guard member.value == .null || member.value.string != nil else {
-                    throw self.mismatch(member.value, "string", schema)
+                    throw self.mismatch(member.value, type: "string", owner: schema)
                 }
             } else if try !self.member(member.value, member.key, into: &message) {
                 self.unknownFields.append(self.path.joined())
@@ -76,28 +78,30 @@ package struct MessageJSONDecoder {
         let kind = field.kind
         switch field.label {
         case .singular:
-            let decoded = try self.scalar(value, kind, owner)
-            return Message.isDropped(decoded, field, kind) ? nil : decoded
+            let decoded = try self.scalar(value, kind: kind, owner: owner)
+            return Message.isDropped(decoded, field: field, kind: kind) ? nil : decoded
         case .repeated:
-            guard case .array(let elements) = value else { throw self.mismatch(value, "[]" + Self.goName(kind), owner) }
+            guard case .array(let elements) = value else {
+                throw self.mismatch(value, type: "[]" + Self.goName(kind), owner: owner)
+            }
             var values: [Value] = []
             values.reserveCapacity(elements.count)
             for (index, element) in elements.enumerated() {
                 self.path.append("[\(index)]")
-                values.append(element == .null ? Self.zero(kind) : try self.scalar(element, kind, owner))
+                values.append(element == .null ? Self.zero(kind) : try self.scalar(element, kind: kind, owner: owner))
                 self.path.removeLast()
             }
             return values.isEmpty ? nil : .list(values)
         case .map:
             guard case .object(let object) = value else {
-                throw self.mismatch(value, "map[string]" + Self.goName(kind), owner)
+                throw self.mismatch(value, type: "map[string]" + Self.goName(kind), owner: owner)
             }
             var values: [String: Value] = [:]
             for member in object {
                 self.path.append("." + member.key)
                 try self.refuseNUL(member.key)
                 values[member.key] =
-                    member.value == .null ? Self.zero(kind) : try self.scalar(member.value, kind, owner)
+                    member.value == .null ? Self.zero(kind) : try self.scalar(member.value, kind: kind, owner: owner)
                 self.path.removeLast()
             }
             return values.isEmpty ? nil : .map(values)
@@ -106,8 +110,8 @@ package struct MessageJSONDecoder {
 
     private mutating func scalar(
         _ value: JSONValue,
-        _ kind: FieldSchema.Kind,
-        _ owner: MessageSchema
+        kind: FieldSchema.Kind,
+        owner: MessageSchema
     ) throws(JSONError) -> Value {
         switch (kind, value) {
         case (.message(let schema), _): return .message(try self.message(value, schema, owner: owner))
@@ -123,13 +127,13 @@ package struct MessageJSONDecoder {
             return .bytes(bytes)
         case (.int64, .integer(let integer)): return .int(integer)
         case (.int32, .integer(let integer)), (.enumeration, .integer(let integer)):
-            guard Int32(exactly: integer) != nil else { throw self.mismatch(value, "int32", owner) }
+            guard Int32(exactly: integer) != nil else { throw self.mismatch(value, type: "int32", owner: owner) }
             return .int(integer)
         case (.uint64, .integer(let integer)) where integer >= 0: return .uint(UInt64(integer))
         case (.uint32, .integer(let integer)) where integer >= 0 && integer <= UInt32.max: return .uint(UInt64(integer))
         case (.double, .integer(let integer)), (.float, .integer(let integer)): return .double(Double(integer))
         case (.double, .double(let double)), (.float, .double(let double)): return .double(double)
-        default: throw self.mismatch(value, Self.goName(kind), owner)
+        default: throw self.mismatch(value, type: Self.goName(kind), owner: owner)
         }
     }
 
@@ -144,8 +148,8 @@ package struct MessageJSONDecoder {
 
     private mutating func form(
         _ form: JSONForm,
-        _ value: JSONValue,
-        _ schema: MessageSchema,
+        value: JSONValue,
+        schema: MessageSchema,
         owner: MessageSchema
     ) throws(JSONError) -> Message {
         var message = Message(schema)
@@ -154,10 +158,10 @@ package struct MessageJSONDecoder {
             guard let field = schema.field(number: 1) else { break }
             message[1] = try self.field(value, field, owner: owner)
         case .emptyObject, .notInJSON:
-            guard case .object = value else { throw self.mismatch(value, Self.goName(schema), owner) }
+            guard case .object = value else { throw self.mismatch(value, type: Self.goName(schema), owner: owner) }
         case .rawValue: message[JSONForm.rawField(of: schema)] = .bytes(value.encoded)
         case .rawObject:
-            guard case .object = value else { throw self.mismatch(value, Self.goName(schema), owner) }
+            guard case .object = value else { throw self.mismatch(value, type: Self.goName(schema), owner: owner) }
             message[JSONForm.rawField(of: schema)] = .bytes(value.encoded)
         case .objectOrArray, .objectOrStrings:
             let number = if case .array = value { 2 } else { 1 }
@@ -172,7 +176,7 @@ package struct MessageJSONDecoder {
             }
         case .quantity: message[1] = .string(try self.quantity(value, owner))
         case .duration:
-            guard let text = value.string else { throw self.mismatch(value, "string", owner) }
+            guard let text = value.string else { throw self.mismatch(value, type: "string", owner: owner) }
             guard let nanoseconds = DurationText.decode(text) else {
                 throw JSONError(code: .type, message: "time: invalid duration \(JSONValue.string(text).text)")
             }
@@ -181,32 +185,32 @@ package struct MessageJSONDecoder {
         case .intOrString:
             switch value {
             case .integer(let integer):
-                guard Int32(exactly: integer) != nil else { throw self.mismatch(value, "int32", owner) }
+                guard Int32(exactly: integer) != nil else { throw self.mismatch(value, type: "int32", owner: owner) }
                 message[1] = nil
                 message[2] = integer == 0 ? nil : .int(integer)
             case .string(let text):
                 message[1] = .int(1)
                 if !text.isEmpty { message[3] = .string(text) }
-            default: throw self.mismatch(value, "int32", owner)
+            default: throw self.mismatch(value, type: "int32", owner: owner)
             }
         case .unstructured: try self.unstructured(value, into: &message)
         case .unstructuredList:
             // Lists are written, never read.
-            throw self.mismatch(value, Self.goName(schema), owner)
+            throw self.mismatch(value, type: Self.goName(schema), owner: owner)
         }
         return message
     }
 
     private mutating func unstructured(_ value: JSONValue, into message: inout Message) throws(JSONError) {
         guard case .object(let object) = value else {
-            throw self.mismatch(value, "map[string]interface {}", message.schema)
+            throw self.mismatch(value, type: "map[string]interface {}", owner: message.schema)
         }
         var members: [String: Value] = [:]
         for member in object {
             switch member.key {
             case "apiVersion", "kind":
                 guard let text = member.value.string else {
-                    throw self.mismatch(member.value, "string", message.schema)
+                    throw self.mismatch(member.value, type: "string", owner: message.schema)
                 }
                 message[member.key == "kind" ? 4 : 3] = .string(text)
             case "metadata":
@@ -229,7 +233,7 @@ package struct MessageJSONDecoder {
             case .string(let string): string
             case .integer(let integer): String(integer)
             case .double: value.text
-            default: throw self.mismatch(value, "string", owner)
+            default: throw self.mismatch(value, type: "string", owner: owner)
             }
         do {
             return try Quantity(text).description
@@ -261,7 +265,7 @@ package struct MessageJSONDecoder {
 
     // MARK: Words of Go's decoder
 
-    private func mismatch(_ value: JSONValue, _ type: String, _ owner: MessageSchema) -> JSONError {
+    private func mismatch(_ value: JSONValue, type: String, owner: MessageSchema) -> JSONError {
         var found = value.kindName
         if value.kindName == "number", type != "string", type.contains("int") { found += " " + value.text }
         let place =

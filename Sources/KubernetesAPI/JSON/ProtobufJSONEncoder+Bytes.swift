@@ -27,7 +27,7 @@ extension ProtobufJSONEncoder {
 
     /// The content of a field whose tag was read; of a number, its bytes.
     @inline(__always)
-    func content(_ wireType: UInt8, _ position: inout Int, _ end: Int) throws(Unreadable) -> Span {
+    func content(_ wireType: UInt8, position: inout Int, end: Int) throws(Unreadable) -> Span {
         var start = position
         switch wireType {
         case 0: _ = try self.varint(&position, end)
@@ -98,7 +98,7 @@ extension ProtobufJSONEncoder {
         var position = span.start
         while position < span.end {
             let tag = try self.varint(&position, span.end)
-            let content = try self.content(UInt8(tag & 7), &position, span.end)
+            let content = try self.content(UInt8(tag & 7), position: &position, end: span.end)
             // Kubernetes has no maps of numbers.
             guard tag & 7 == 2 else { throw Unreadable() }
             if tag >> 3 == 1 { entry.key = content }
@@ -168,7 +168,7 @@ extension ProtobufJSONEncoder {
             var position = span.start
             while position < span.end {
                 let tag = try self.varint(&position, span.end)
-                let content = try self.content(UInt8(tag & 7), &position, span.end)
+                let content = try self.content(UInt8(tag & 7), position: &position, end: span.end)
                 guard tag >> 3 == UInt64(number) else { continue }
                 guard tag & 7 == 2 else { throw Unreadable() }
                 found = content

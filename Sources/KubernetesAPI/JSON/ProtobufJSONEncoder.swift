@@ -119,14 +119,14 @@ package struct ProtobufJSONEncoder: ~Copyable {
                 isFirst = false
             }
         }
-        try self.fields(place, chain, &isFirst, depth: depth)
+        try self.fields(place, chain: chain, isFirst: &isFirst, depth: depth)
         self.raw("}")
     }
 
     private mutating func fields(
         _ place: Int,
-        _ chain: Int,
-        _ isFirst: inout Bool,
+        chain: Int,
+        isFirst: inout Bool,
         depth: Int
     ) throws(Unreadable) {
         guard depth <= MessageLimits.depthMax else { throw Unreadable() }
@@ -137,14 +137,14 @@ package struct ProtobufJSONEncoder: ~Copyable {
         var link = chain
         while link >= 0 {
             let span = self.spans[link]
-            try self.note(span, shape, base)
+            try self.note(span, shape: shape, base: base)
             link = span.next
         }
         for index in shape.fields {
             let found = self.firsts[base + index - shape.fields.lowerBound]
             // Most fields of most messages are not set.
             if found < 0, self.layout.fields[index].isLeftOut, !self.layout.fields[index].isInline { continue }
-            try self.field(self.layout.fields[index], found, &isFirst, depth: depth)
+            try self.field(self.layout.fields[index], found: found, isFirst: &isFirst, depth: depth)
         }
         self.firsts.truncate(to: base)
         self.lasts.truncate(to: base)
@@ -152,11 +152,11 @@ package struct ProtobufJSONEncoder: ~Copyable {
     }
 
     /// Notes where the fields of a message lie.
-    private mutating func note(_ bytes: Span, _ shape: JSONLayout.Shape, _ base: Int) throws(Unreadable) {
+    private mutating func note(_ bytes: Span, shape: JSONLayout.Shape, base: Int) throws(Unreadable) {
         var position = bytes.start
         while position < bytes.end {
             let tag = try self.varint(&position, bytes.end)
-            let content = try self.content(UInt8(tag & 7), &position, bytes.end)
+            let content = try self.content(UInt8(tag & 7), position: &position, end: bytes.end)
             let number = Int(truncatingIfNeeded: tag >> 3)
             guard number > 0 else { throw Unreadable() }
             guard number < shape.numbers.count else { continue }
@@ -192,11 +192,11 @@ package struct ProtobufJSONEncoder: ~Copyable {
     /// - Parameter found: its first occurrence; -1 where it is not set.
     private mutating func field(
         _ field: JSONLayout.Field,
-        _ found: Int,
-        _ isFirst: inout Bool,
+        found: Int,
+        isFirst: inout Bool,
         depth: Int
     ) throws(Unreadable) {
-        if field.isInline { return try self.fields(field.inner, found, &isFirst, depth: depth + 1) }
+        if field.isInline { return try self.fields(field.inner, chain: found, isFirst: &isFirst, depth: depth + 1) }
         let isSet = found >= 0 && (field.label != .singular || field.isPointer || !self.isZero(field.kind, found))
         if !isSet, field.isLeftOut { return }
         if !isFirst { self.raw(",") }

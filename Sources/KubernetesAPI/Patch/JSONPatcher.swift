@@ -53,13 +53,13 @@ struct JSONPatcher {
     }
 
     private mutating func change(_ pointer: JSONPointer, _ change: Change) throws(StatusError) {
-        self.document = try Self.changed(self.document, pointer.tokens[...], change)
+        self.document = try Self.changed(self.document, at: pointer.tokens[...], by: change)
     }
 
     private static func changed(
         _ value: JSONValue,
-        _ tokens: ArraySlice<String>,
-        _ change: Change
+        at tokens: ArraySlice<String>,
+        by change: Change
     ) throws(StatusError) -> JSONValue {
         guard let token = tokens.first else {
             switch change {
@@ -81,7 +81,7 @@ struct JSONPatcher {
             if isLast, case .remove = change {
                 object[token] = nil
             } else {
-                object[token] = try Self.changed(held, tokens.dropFirst(), change)
+                object[token] = try Self.changed(held, at: tokens.dropFirst(), by: change)
             }
             return .object(object)
         case .array(var array):
@@ -96,7 +96,7 @@ struct JSONPatcher {
             if isLast, case .remove = change {
                 array.remove(at: index)
             } else {
-                array[index] = try Self.changed(array[index], tokens.dropFirst(), change)
+                array[index] = try Self.changed(array[index], at: tokens.dropFirst(), by: change)
             }
             return .array(array)
         default: throw Patch.unprocessable

@@ -7,11 +7,12 @@ struct JSONPointer: Hashable {
         guard text.isEmpty || text.hasPrefix("/") else { return nil }
         self.tokens = text.split(separator: "/", omittingEmptySubsequences: false).dropFirst().map { token in
             // RFC 6901 §4: first ~1, then ~0, so that ~01 becomes ~1.
-            token.contains("~") ? Self.replace("~0", "~", Self.replace("~1", "/", String(token))) : String(token)
+            token.contains("~")
+                ? Self.replace("~0", with: "~", in: Self.replace("~1", with: "/", in: String(token))) : String(token)
         }
     }
 
-    private static func replace(_ old: String, _ new: Character, _ text: String) -> String {
+    private static func replace(_ old: String, with new: Character, in text: String) -> String {
         var result = ""
         var rest = text[...]
         while let first = rest.first {

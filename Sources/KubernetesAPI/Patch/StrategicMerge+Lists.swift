@@ -3,8 +3,8 @@ extension StrategicMerge {
     static func mergeList(
         _ patch: [JSONValue],
         into original: [JSONValue],
-        _ order: [JSONValue]?,
-        _ member: PatchContext.Member
+        order: [JSONValue]?,
+        member: PatchContext.Member
     ) throws(StatusError) -> [JSONValue] {
         if (patch + original).contains(where: { $0.array != nil }) { throw Patch.unprocessable }
         guard patch.contains(where: { $0.object != nil }) || original.contains(where: { $0.object != nil }) else {
@@ -15,7 +15,7 @@ extension StrategicMerge {
         guard let mergeKey = member.mergeKey else {
             throw StatusError(.unknown, "cannot merge lists without merge key")
         }
-        var (changes, result) = try Self.carryOutDirectives(patch, original, mergeKey)
+        var (changes, result) = try Self.carryOutDirectives(patch, original: original, mergeKey: mergeKey)
         var places = Self.places(of: result) { $0[mergeKey] }
         for (index, change) in changes.enumerated() {
             guard let object = change.object, let key = object[mergeKey] else {
@@ -39,8 +39,8 @@ extension StrategicMerge {
     /// Elements with `$patch` say what becomes of the list or of one element, and are no elements themselves.
     private static func carryOutDirectives(
         _ patch: [JSONValue],
-        _ original: [JSONValue],
-        _ mergeKey: String
+        original: [JSONValue],
+        mergeKey: String
     ) throws(StatusError) -> (changes: [JSONValue], original: [JSONValue]) {
         var changes: [JSONValue] = []
         var deleted: Set<JSONValue> = []

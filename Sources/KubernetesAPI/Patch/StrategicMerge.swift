@@ -24,7 +24,12 @@ enum StrategicMerge {
                 let name = String(change.key.dropFirst(Self.deletePrefix.count))
                 result[name] = try Self.deleting(change.value, from: result[name])
             } else {
-                result[change.key] = try Self.member(change, original: result[change.key], orders[change.key], context)
+                result[change.key] = try Self.member(
+                    change,
+                    original: result[change.key],
+                    order: orders[change.key],
+                    context: context
+                )
             }
         }
         for (name, order) in orders.sorted(by: { $0.key < $1.key }) where patch[name] == nil {
@@ -38,8 +43,8 @@ enum StrategicMerge {
     private static func member(
         _ change: JSONObject.Member,
         original: JSONValue?,
-        _ order: [JSONValue]?,
-        _ context: PatchContext
+        order: [JSONValue]?,
+        context: PatchContext
     ) throws(StatusError) -> JSONValue {
         // A field that there is not is taken as it is: whoever reads the object tells of it.
         let context = order == nil && !context.has(change.key) ? PatchContext.free : context
@@ -52,7 +57,7 @@ enum StrategicMerge {
             let member = try context.member(change.key)
             guard member.isMerged else { return change.value }
             let held = original?.array ?? []
-            return .array(try Self.mergeList(changes, into: held, order, member))
+            return .array(try Self.mergeList(changes, into: held, order: order, member: member))
         default:
             return change.value
         }

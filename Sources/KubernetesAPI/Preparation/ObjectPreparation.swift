@@ -8,11 +8,11 @@ package enum ObjectPreparation {
     package static func create(_ object: inout Message, _ gates: FeatureGates = FeatureGates()) {
         DisabledFeatures.drop(from: &object, unlessIn: nil, gates)
         switch object.schema {
-        case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, &object, JobSelector.generate)
+        case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, object: &object, JobSelector.generate)
         // The label with its name is a default, and a generated name came after those.
         case CoreV1.Namespace.schema: Defaults.apply(to: &object)
         case AppsV1.DaemonSet.schema:
-            Self.edit(AppsV1.DaemonSet.self, &object) {
+            Self.edit(AppsV1.DaemonSet.self, object: &object) {
                 TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
             }
         default: Self.normalize(&object)
@@ -23,7 +23,7 @@ package enum ObjectPreparation {
     /// gets those of its pods once their selector is generated.
     package static func deferInheritedLabels(of object: inout Message, sent: Message) {
         guard object.schema == BatchV1.Job.schema else { return }
-        Self.edit(BatchV1.Job.self, &object) { job in
+        Self.edit(BatchV1.Job.self, object: &object) { job in
             if job.spec.manualSelector != true { job.metadata.labels = ObjectMetadata.of(sent).labels }
         }
     }
@@ -32,14 +32,18 @@ package enum ObjectPreparation {
     private static func normalize(_ object: inout Message) {
         switch object.schema {
         case CoreV1.PersistentVolumeClaim.schema:
-            Self.edit(CoreV1.PersistentVolumeClaim.self, &object) { VolumeDataSource.align(&$0.spec) }
+            Self.edit(CoreV1.PersistentVolumeClaim.self, object: &object) { VolumeDataSource.align(&$0.spec) }
         case APIExtensionsV1.CustomResourceDefinition.schema:
-            Self.edit(APIExtensionsV1.CustomResourceDefinition.self, &object, DefinitionStatus.noteStoredVersion)
+            Self.edit(
+                APIExtensionsV1.CustomResourceDefinition.self,
+                object: &object,
+                DefinitionStatus.noteStoredVersion
+            )
         case CoreV1.ServiceAccount.schema:
-            Self.edit(CoreV1.ServiceAccount.self, &object) { account in
+            Self.edit(CoreV1.ServiceAccount.self, object: &object) { account in
                 account.secrets = account.secrets.map { secret in CoreV1.ObjectReference { $0.name = secret.name } }
             }
-        case CoreV1.Node.schema: Self.edit(CoreV1.Node.self, &object) { $0.spec.configSource = nil }
+        case CoreV1.Node.schema: Self.edit(CoreV1.Node.self, object: &object) { $0.spec.configSource = nil }
         default: break
         }
     }
@@ -53,19 +57,21 @@ package enum ObjectPreparation {
     ) {
         if object.schema == CoreV1.Pod.schema {
             let oldPod = CoreV1.Pod(underlying: old)
-            Self.edit(CoreV1.Pod.self, &object) { $0 = PodPart.change(of: oldPod, to: $0, through: subresource) }
+            Self.edit(CoreV1.Pod.self, object: &object) {
+                $0 = PodPart.change(of: oldPod, to: $0, through: subresource)
+            }
         }
         DisabledFeatures.drop(from: &object, unlessIn: old, gates)
         // Only its own subresource takes a finalizer off a namespace's spec.
         if object.schema == CoreV1.Namespace.schema, subresource != "finalize" {
             let finalizers = CoreV1.Namespace(underlying: old).spec.finalizers
-            Self.edit(CoreV1.Namespace.self, &object) { $0.spec.finalizers = finalizers }
+            Self.edit(CoreV1.Namespace.self, object: &object) { $0.spec.finalizers = finalizers }
         }
         guard subresource.isEmpty else { return }
         switch object.schema {
         case AppsV1.DaemonSet.schema:
             let oldSet = AppsV1.DaemonSet(underlying: old)
-            Self.edit(AppsV1.DaemonSet.self, &object) { set in
+            Self.edit(AppsV1.DaemonSet.self, object: &object) { set in
                 let generation = TemplateGeneration.of(oldSet.metadata)
                 let isChanged = set.spec.template != oldSet.spec.template
                 TemplateGeneration.set(isChanged ? generation &+ 1 : generation, on: &set.metadata)
@@ -74,7 +80,7 @@ package enum ObjectPreparation {
         }
     }
 
-    private static func edit<T: TypedMessage>(_ type: T.Type, _ object: inout Message, _ body: (inout T) -> Void) {
+    private static func edit<T: TypedMessage>(_ type: T.Type, object: inout Message, _ body: (inout T) -> Void) {
         var view = T(underlying: object)
         body(&view)
         object = view.underlying

@@ -11,15 +11,15 @@ package enum HumanDuration {
         if seconds < 0 { return "0s" }
         if seconds < 120 { return "\(seconds)s" }
         let minutes = seconds / 60
-        if minutes < 10 { return Self.pair(minutes, "m", seconds % 60, "s") }
+        if minutes < 10 { return Self.pair(minutes, unit: "m", and: seconds % 60, unit: "s") }
         if minutes < 180 { return "\(minutes)m" }
         let hours = minutes / 60
-        if hours < 8 { return Self.pair(hours, "h", minutes % 60, "m") }
+        if hours < 8 { return Self.pair(hours, unit: "h", and: minutes % 60, unit: "m") }
         if hours < 48 { return "\(hours)h" }
         let days = hours / 24
-        if hours < 24 * 8 { return Self.pair(days, "d", hours % 24, "h") }
+        if hours < 24 * 8 { return Self.pair(days, unit: "d", and: hours % 24, unit: "h") }
         if hours < 24 * 365 * 2 { return "\(days)d" }
-        if hours < 24 * 365 * 8 { return Self.pair(days / 365, "y", days % 365, "d") }
+        if hours < 24 * 365 * 8 { return Self.pair(days / 365, unit: "y", and: days % 365, unit: "d") }
         return "\(days / 365)y"
     }
 
@@ -35,7 +35,9 @@ package enum HumanDuration {
         return Self.text(now - time.instant)
     }
 
-    private static func pair(_ first: Int64, _ firstUnit: String, _ second: Int64, _ secondUnit: String) -> String {
+    private static func pair(_ first: Int64, unit firstUnit: String, and second: Int64, unit secondUnit: String)
+        -> String
+    {
         second == 0 ? "\(first)\(firstUnit)" : "\(first)\(firstUnit)\(second)\(secondUnit)"
     }
 }

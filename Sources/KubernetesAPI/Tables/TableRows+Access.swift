@@ -6,10 +6,10 @@ extension TableRows {
             .objectName(), "Role", "Age", .wide("Users"), .wide("Groups"), .wide("ServiceAccounts"),
         ]
         rows.add(RBACV1.RoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
-            Self.binding(name, age, binding.roleRef, binding.subjects)
+            Self.binding(name, age: age, role: binding.roleRef, subjects: binding.subjects)
         }
         rows.add(RBACV1.ClusterRoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
-            Self.binding(name, age, binding.roleRef, binding.subjects)
+            Self.binding(name, age: age, role: binding.roleRef, subjects: binding.subjects)
         }
         rows.add(
             CertificatesV1.CertificateSigningRequest.self,
@@ -27,9 +27,9 @@ extension TableRows {
 
     private static func binding(
         _ name: JSONValue,
-        _ age: JSONValue,
-        _ role: RBACV1.RoleRef,
-        _ subjects: [RBACV1.Subject]
+        age: JSONValue,
+        role: RBACV1.RoleRef,
+        subjects: [RBACV1.Subject]
     ) -> [JSONValue] {
         func names(_ kind: String) -> JSONValue {
             let texts = subjects.filter { $0.kind == kind }

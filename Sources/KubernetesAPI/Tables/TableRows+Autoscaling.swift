@@ -14,8 +14,8 @@ extension TableRows {
                 name,
                 reference: "\(spec.scaleTargetRef.kind)/\(spec.scaleTargetRef.name)",
                 metrics: metrics.count > 2 ? "\(shown) + \(metrics.count - 2) more..." : shown,
-                (min: spec.minReplicas, max: spec.maxReplicas, now: autoscaler.status.currentReplicas),
-                age
+                replicas: (min: spec.minReplicas, max: spec.maxReplicas, now: autoscaler.status.currentReplicas),
+                age: age
             )
         }
         rows.add(AutoscalingV1.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age, _ in
@@ -25,8 +25,8 @@ extension TableRows {
                 name,
                 reference: "\(spec.scaleTargetRef.kind)/\(spec.scaleTargetRef.name)",
                 metrics: spec.targetCPUUtilizationPercentage.map { "cpu: \(current)/\($0)%" } ?? "",
-                (min: spec.minReplicas, max: spec.maxReplicas, now: autoscaler.status.currentReplicas),
-                age
+                replicas: (min: spec.minReplicas, max: spec.maxReplicas, now: autoscaler.status.currentReplicas),
+                age: age
             )
         }
     }
@@ -35,8 +35,8 @@ extension TableRows {
         _ name: JSONValue,
         reference: String,
         metrics: String,
-        _ replicas: (min: Int32?, max: Int32, now: Int32),
-        _ age: JSONValue
+        replicas: (min: Int32?, max: Int32, now: Int32),
+        age: JSONValue
     ) -> [JSONValue] {
         [
             name, .string(reference), .string(metrics.orDefault(CellText.none)),

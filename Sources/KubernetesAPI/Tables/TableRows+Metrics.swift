@@ -6,17 +6,17 @@ extension TableRows {
     static func addMetrics(_ rows: inout Registration) {
         let columns: [TableColumn] = [.objectName(), .quantity("cpu"), .quantity("memory"), .duration("Window")]
         rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _, _ in
-            Self.cells(name, [metrics.usage], metrics.window)
+            Self.cells(name, usages: [metrics.usage], window: metrics.window)
         }
         rows.add(MetricsV1beta1.PodMetrics.self, columns: columns) { metrics, name, _, _ in
-            Self.cells(name, metrics.containers.map(\.usage), metrics.window)
+            Self.cells(name, usages: metrics.containers.map(\.usage), window: metrics.window)
         }
     }
 
     private static func cells(
         _ name: JSONValue,
-        _ usages: [[String: Resource.Quantity]],
-        _ window: MetaV1.Duration
+        usages: [[String: Resource.Quantity]],
+        window: MetaV1.Duration
     ) -> [JSONValue] {
         let amounts = ["cpu", "memory"].map { resource in
             usages.reduce(Quantity.zero) { $0 + ($1[resource]?.amount ?? .zero) }

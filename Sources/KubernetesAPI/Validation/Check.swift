@@ -20,7 +20,7 @@ enum Check {
     }
 
     /// - Parameter supported: in the order that the message lists them.
-    static func oneOf(_ value: String, _ supported: [String], _ path: FieldPath) -> [FieldError] {
+    static func oneOf(_ value: String, supported: [String], at path: FieldPath) -> [FieldError] {
         if value.isEmpty { return [.required(path)] }
         return supported.contains(value) ? [] : [.notSupported(path, value, supported)]
     }
@@ -33,27 +33,28 @@ enum Check {
 
     /// Applies one of `NameRules` to an optional field.
     static func name(ifSet value: String?, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
-        value.map { Self.name($0, path, rule) } ?? []
+        value.map { Self.name($0, at: path, rule: rule) } ?? []
     }
 
     /// Applies one of `NameRules` to a text that may be left empty.
     static func name(unlessEmpty value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
-        value.isEmpty ? [] : Self.name(value, path, rule)
+        value.isEmpty ? [] : Self.name(value, at: path, rule: rule)
     }
 
     /// Applies one of `NameRules` to a text that may not.
     static func name(required value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
-        value.isEmpty ? [.required(path)] : Self.name(value, path, rule)
+        value.isEmpty ? [.required(path)] : Self.name(value, at: path, rule: rule)
     }
 
     /// Applies one of `NameRules`.
-    static func name(_ value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
+    static func name(_ value: String, at path: FieldPath, rule: (String) -> [String]) -> [FieldError] {
         rule(value).map { .invalid(path, value, $0) }
     }
 
     static func labels(_ labels: [String: String], _ path: FieldPath) -> [FieldError] {
         labels.sorted { $0.key < $1.key }.flatMap { key, value in
-            Self.name(key, path, NameRules.qualifiedName) + Self.name(value, path, NameRules.labelValue)
+            Self.name(key, at: path, rule: NameRules.qualifiedName)
+                + Self.name(value, at: path, rule: NameRules.labelValue)
         }
     }
 
@@ -76,9 +77,9 @@ enum Check {
             default:
                 errors.append(.invalid(place.child("operator"), expression.operator, "not a valid selector operator"))
             }
-            errors += Self.name(expression.key, place.child("key"), NameRules.qualifiedName)
+            errors += Self.name(expression.key, at: place.child("key"), rule: NameRules.qualifiedName)
             for (valueIndex, value) in expression.values.enumerated() {
-                errors += Self.name(value, place.child("values").index(valueIndex), NameRules.labelValue)
+                errors += Self.name(value, at: place.child("values").index(valueIndex), rule: NameRules.labelValue)
             }
         }
         return errors
@@ -89,7 +90,8 @@ enum Check {
     }
 
     static func portNumberOrName(_ value: IntStr.IntOrString, _ path: FieldPath) -> [FieldError] {
-        value.isString ? Self.name(value.strVal, path, NameRules.portName) : Self.portNumber(value.intVal, path)
+        value.isString
+            ? Self.name(value.strVal, at: path, rule: NameRules.portName) : Self.portNumber(value.intVal, path)
     }
 
     /// A count or a percentage, neither below zero.
@@ -117,7 +119,8 @@ enum Check {
         guard parts.count == 2, !parts[0].isEmpty, !parts[1].isEmpty else {
             return [.invalid(path, value, #"must be a domain-prefixed path (such as "acme.io/foo")"#)]
         }
-        return Self.name(parts[0], path, NameRules.dnsSubdomain) + Self.name(parts[1], path, NameRules.httpPath)
+        return Self.name(parts[0], at: path, rule: NameRules.dnsSubdomain)
+            + Self.name(parts[1], at: path, rule: NameRules.httpPath)
     }
 
     /// Reports every value that stands earlier in the list already.

@@ -39,7 +39,7 @@ enum NodeSelectorRules {
             }
         default: errors.append(Self.operatorError(requirement, path))
         }
-        return errors + Check.name(requirement.key, path.child("key"), NameRules.qualifiedName)
+        return errors + Check.name(requirement.key, at: path.child("key"), rule: NameRules.qualifiedName)
     }
 
     /// The only field that nodes are selected by is their name.
@@ -59,7 +59,7 @@ enum NodeSelectorRules {
         }
         return errors
             + requirement.values.enumerated().flatMap { index, name in
-                Check.name(name, values.index(index), NameRules.dnsSubdomain)
+                Check.name(name, at: values.index(index), rule: NameRules.dnsSubdomain)
             }
     }
 

@@ -23,7 +23,7 @@ enum ObjectMetaRules {
         if metadata.name.isEmpty {
             errors.append(.required(path.child("name"), "name or generateName is required"))
         } else {
-            errors += Check.name(metadata.name, path.child("name"), rule)
+            errors += Check.name(metadata.name, at: path.child("name"), rule: rule)
         }
         errors += Self.namespaceErrors(metadata.namespace, resource)
         errors += Check.nonNegative(metadata.generation, path.child("generation"))
@@ -43,7 +43,7 @@ enum ObjectMetaRules {
         guard resource.isNamespaced else {
             return namespace.isEmpty ? [] : [.forbidden(path, "not allowed on this type")]
         }
-        return namespace.isEmpty ? [.required(path)] : Check.name(namespace, path, NameRules.dnsLabel)
+        return namespace.isEmpty ? [.required(path)] : Check.name(namespace, at: path, rule: NameRules.dnsLabel)
     }
 
     static func annotationErrors(_ annotations: [String: String], _ path: FieldPath) -> [FieldError] {
@@ -79,7 +79,7 @@ enum ObjectMetaRules {
     private static func finalizerErrors(_ finalizers: [String], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         for finalizer in finalizers {
-            errors += Check.name(finalizer, path, NameRules.qualifiedName)
+            errors += Check.name(finalizer, at: path, rule: NameRules.qualifiedName)
         }
         if finalizers.contains("orphan"), finalizers.contains("foregroundDeletion") {
             let detail = "finalizer orphan and foregroundDeletion cannot be both set"

@@ -7,15 +7,15 @@ enum SchemaRules {
         var errors: [FieldError] = []
         guard var plan = SchemaPlan.all[object.schema] else { return [] }
         plan.children.removeAll { $0.json == "metadata" || $0.json == "status" }
-        Self.check(object, plan, FieldPath(), &errors)
+        Self.check(object, plan: plan, at: FieldPath(), into: &errors)
         return errors
     }
 
     private static func check(
         _ message: Message,
-        _ plan: SchemaPlan,
-        _ path: FieldPath,
-        _ errors: inout [FieldError]
+        plan: SchemaPlan,
+        at path: FieldPath,
+        into errors: inout [FieldError]
     ) {
         if let number = plan.rawJSON, case .bytes(let bytes) = message[number], (try? JSONParser.parse(bytes)) == nil {
             // Only protobuf can carry this; in a list it would break the JSON of all objects.
@@ -40,19 +40,21 @@ enum SchemaRules {
         }
         for child in plan.children {
             guard let value = message[child.number] else { continue }
-            Self.check(value, child.json.map(path.child) ?? path, &errors)
+            Self.check(value, at: child.json.map(path.child) ?? path, into: &errors)
         }
     }
 
-    private static func check(_ value: Value, _ path: FieldPath, _ errors: inout [FieldError]) {
+    private static func check(_ value: Value, at path: FieldPath, into errors: inout [FieldError]) {
         switch value {
         case .message(let message):
             guard let plan = SchemaPlan.all[message.schema] else { return }
-            Self.check(message, plan, path, &errors)
+            Self.check(message, plan: plan, at: path, into: &errors)
         case .list(let elements):
-            for (index, element) in elements.enumerated() { Self.check(element, path.index(index), &errors) }
+            for (index, element) in elements.enumerated() { Self.check(element, at: path.index(index), into: &errors) }
         case .map(let entries):
-            for (key, entry) in entries.sorted(by: { $0.key < $1.key }) { Self.check(entry, path.key(key), &errors) }
+            for (key, entry) in entries.sorted(by: { $0.key < $1.key }) {
+                Self.check(entry, at: path.key(key), into: &errors)
+            }
         default: break
         }
     }

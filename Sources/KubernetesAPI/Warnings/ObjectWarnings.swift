@@ -34,7 +34,7 @@ package enum ObjectWarnings {
         if let (template, path) = Self.template(of: object) {
             // Only a change of what is wanted says it again.
             if let old, ObjectMetadata.of(old).generation == ObjectMetadata.of(object).generation { return [] }
-            return Self.indexedJob(object) + PodWarnings.texts(template.metadata, template.spec, path)
+            return Self.indexedJob(object) + PodWarnings.texts(template.metadata, spec: template.spec, at: path)
                 + Self.claimTemplates(object)
         }
         switch object.schema {
@@ -42,7 +42,7 @@ package enum ObjectWarnings {
             // People write few updates of pods, and components many.
             guard old == nil else { return [] }
             let pod = CoreV1.Pod(underlying: object)
-            return PodWarnings.texts(pod.metadata, pod.spec, FieldPath())
+            return PodWarnings.texts(pod.metadata, spec: pod.spec, at: FieldPath())
         case CoreV1.Service.schema: return ServiceWarnings.texts(CoreV1.Service(underlying: object))
         case CoreV1.Node.schema:
             guard !CoreV1.Node(underlying: object).spec.externalID.isEmpty else { return [] }

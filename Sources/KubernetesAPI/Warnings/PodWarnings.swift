@@ -14,7 +14,7 @@ enum PodWarnings {
     ]
 
     /// - Parameter path: where the template stands; the root for a pod.
-    static func texts(_ metadata: MetaV1.ObjectMeta, _ spec: CoreV1.PodSpec, _ path: FieldPath) -> [String] {
+    static func texts(_ metadata: MetaV1.ObjectMeta, spec: CoreV1.PodSpec, at path: FieldPath) -> [String] {
         let place = path.child("spec")
         let notes = path.child("metadata").child("annotations")
         var warnings = Self.nodeLabels(spec, place)
@@ -23,13 +23,15 @@ enum PodWarnings {
         }
         warnings += VolumeWarnings.texts(spec.volumes, place.child("volumes"))
         warnings += VolumePathWarnings.texts(spec.volumes)
-        warnings += Self.repeated(spec.hostAliases.map(\.ip), "ip", place.child("hostAliases"))
+        warnings += Self.repeated(spec.hostAliases.map(\.ip), field: "ip", at: place.child("hostAliases"))
         let secrets = place.child("imagePullSecrets")
-        warnings += Self.repeated(spec.imagePullSecrets.map(\.name), "name", secrets)
+        warnings += Self.repeated(spec.imagePullSecrets.map(\.name), field: "name", at: secrets)
         for (index, secret) in spec.imagePullSecrets.enumerated() where secret.name.isEmpty {
             warnings.append(#"\#(secrets.index(index).child("name")): invalid empty name """#)
         }
-        for name in Self.bytes { warnings += VolumeWarnings.fraction(spec.overhead, name, place.child("overhead")) }
+        for name in Self.bytes {
+            warnings += VolumeWarnings.fraction(spec.overhead, name: name, at: place.child("overhead"))
+        }
         if spec.securityContext?.seccompProfile == nil, metadata.annotations[Self.seccomp] != nil {
             warnings.append("\(notes.key(Self.seccomp)): \(Self.useSeccompField)")
         }
@@ -48,8 +50,16 @@ enum PodWarnings {
             }
             for name in Self.bytes {
                 let resources = place.child("resources")
-                warnings += VolumeWarnings.fraction(container.resources.limits, name, resources.child("limits"))
-                warnings += VolumeWarnings.fraction(container.resources.requests, name, resources.child("requests"))
+                warnings += VolumeWarnings.fraction(
+                    container.resources.limits,
+                    name: name,
+                    at: resources.child("limits")
+                )
+                warnings += VolumeWarnings.fraction(
+                    container.resources.requests,
+                    name: name,
+                    at: resources.child("requests")
+                )
             }
             warnings += Self.environment(container.env, place.child("env"))
         }
@@ -99,7 +109,7 @@ enum PodWarnings {
         return warnings
     }
 
-    private static func repeated(_ values: [String], _ field: String, _ path: FieldPath) -> [String] {
+    private static func repeated(_ values: [String], field: String, at path: FieldPath) -> [String] {
         var seen: Set<String> = []
         return values.enumerated().filter { !seen.insert($0.element).inserted }.map { index, value in
             "\(path.index(index).child(field)): duplicate \(field) \(GoSyntax.quoted(value))"
@@ -122,9 +132,9 @@ enum PodWarnings {
 
     private static func affinity(_ affinity: CoreV1.Affinity?, _ path: FieldPath) -> [String] {
         func texts(
-            _ required: [CoreV1.PodAffinityTerm],
-            _ preferred: [CoreV1.WeightedPodAffinityTerm],
-            _ path: FieldPath
+            required: [CoreV1.PodAffinityTerm],
+            preferred: [CoreV1.WeightedPodAffinityTerm],
+            at path: FieldPath
         ) -> [String] {
             let places =
                 required.enumerated().filter { $0.element.labelSelector == nil }.map {
@@ -139,16 +149,16 @@ enum PodWarnings {
         var warnings: [String] = []
         if let near = affinity?.podAffinity {
             warnings += texts(
-                near.requiredDuringSchedulingIgnoredDuringExecution,
-                near.preferredDuringSchedulingIgnoredDuringExecution,
-                path.child("podAffinity")
+                required: near.requiredDuringSchedulingIgnoredDuringExecution,
+                preferred: near.preferredDuringSchedulingIgnoredDuringExecution,
+                at: path.child("podAffinity")
             )
         }
         if let far = affinity?.podAntiAffinity {
             warnings += texts(
-                far.requiredDuringSchedulingIgnoredDuringExecution,
-                far.preferredDuringSchedulingIgnoredDuringExecution,
-                path.child("podAntiAffinity")
+                required: far.requiredDuringSchedulingIgnoredDuringExecution,
+                preferred: far.preferredDuringSchedulingIgnoredDuringExecution,
+                at: path.child("podAntiAffinity")
             )
         }
         return warnings

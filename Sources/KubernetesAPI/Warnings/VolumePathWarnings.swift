@@ -18,19 +18,19 @@ enum VolumePathWarnings {
             let name = GoSyntax.quoted(volume.name)
             if let map = source.configMap {
                 let origin = "ConfigMap \(GoSyntax.quoted(map.localObjectReference.name))"
-                return Self.overlaps(map.items.map { File(path: $0.path) }, name, origin)
+                return Self.overlaps(map.items.map { File(path: $0.path) }, volume: name, origin: origin)
             }
             if let secret = source.secret {
                 let origin = "Secret \(GoSyntax.quoted(secret.secretName))"
-                return Self.overlaps(secret.items.map { File(path: $0.path) }, name, origin)
+                return Self.overlaps(secret.items.map { File(path: $0.path) }, volume: name, origin: origin)
             }
             if let fields = source.downwardAPI {
-                return Self.overlaps(fields.items.map { File(path: $0.path) }, name, "DownwardAPI")
+                return Self.overlaps(fields.items.map { File(path: $0.path) }, volume: name, origin: "DownwardAPI")
             }
             guard let projected = source.projected else { return [] }
             let empty = projected.sources.filter(\.underlying.isEmpty)
             return empty.map { _ in "volume \(name) (Projected) has no sources provided" }
-                + Self.overlaps(projected.sources.flatMap(Self.files), name, "Projected")
+                + Self.overlaps(projected.sources.flatMap(Self.files), volume: name, origin: "Projected")
         }
     }
 
@@ -50,7 +50,7 @@ enum VolumePathWarnings {
         return [File(path: bundle.path, source: "ClusterTrustBundle \(name)")]
     }
 
-    private static func overlaps(_ files: [File], _ volume: String, _ origin: String) -> [String] {
+    private static func overlaps(_ files: [File], volume: String, origin: String) -> [String] {
         var warnings: [String] = []
         var seen: [File] = []
         for var file in files {

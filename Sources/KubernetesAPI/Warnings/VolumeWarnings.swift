@@ -48,8 +48,8 @@ enum VolumeWarnings {
 
     static func texts(_ claim: CoreV1.PersistentVolumeClaimSpec, _ path: FieldPath) -> [String] {
         let place = path.child("resources")
-        return Self.fraction(claim.resources.requests, "storage", place.child("requests"))
-            + Self.fraction(claim.resources.limits, "storage", place.child("limits"))
+        return Self.fraction(claim.resources.requests, name: "storage", at: place.child("requests"))
+            + Self.fraction(claim.resources.limits, name: "storage", at: place.child("limits"))
     }
 
     static func classAnnotation(_ metadata: MetaV1.ObjectMeta) -> [String] {
@@ -60,7 +60,7 @@ enum VolumeWarnings {
     }
 
     /// Of an amount that is to be bytes and has a part of one, as `memory: 100m` for a hundred megabytes.
-    static func fraction(_ amounts: [String: Resource.Quantity], _ name: String, _ path: FieldPath) -> [String] {
+    static func fraction(_ amounts: [String: Resource.Quantity], name: String, at path: FieldPath) -> [String] {
         guard let amount = amounts[name]?.amount, amount.rounded(to: 0) != amount else { return [] }
         return ["\(path.key(name)): fractional byte value \"\(amount)\" is invalid, must be an integer"]
     }

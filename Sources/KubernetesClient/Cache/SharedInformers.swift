@@ -145,7 +145,7 @@ package final class SharedInformers: Sendable {
             }
             self.synced(scope)
         } catch {
-            self.failed(&reflector, scope, error)
+            self.failed(&reflector, scope: scope, error: error)
         }
     }
 
@@ -168,7 +168,7 @@ package final class SharedInformers: Sendable {
             }
             reflector.watchEnded(now: self.clock.steady())
         } catch {
-            self.failed(&reflector, scope, error)
+            self.failed(&reflector, scope: scope, error: error)
         }
     }
 
@@ -212,7 +212,7 @@ package final class SharedInformers: Sendable {
         for handler in handlers { handler(change) }
     }
 
-    private func failed(_ reflector: inout Reflector, _ scope: InformerScope, _ error: any Error) {
+    private func failed(_ reflector: inout Reflector, scope: InformerScope, error: any Error) {
         guard !Task.isCancelled else { return }
         let isExpired = (error as? StatusError)?.isExpired ?? false
         reflector.failed(isExpired: isExpired, now: self.clock.steady())

@@ -76,10 +76,10 @@ extension KubernetesClient {
         _ type: T.Type = T.self,
         namespace: String? = nil,
         name: String,
-        _ patchType: PatchType,
-        _ bytes: [UInt8],
+        patchType: PatchType,
+        bytes: [UInt8],
         subresource: String? = nil,
-        _ options: WriteOptions = WriteOptions()
+        options: WriteOptions = WriteOptions()
     ) async throws -> T {
         let resource = try Self.resource(of: T.self)
         return try Self.read(
@@ -87,10 +87,10 @@ extension KubernetesClient {
                 resource,
                 namespace: namespace,
                 name: name,
-                patchType,
-                bytes,
+                type: patchType,
+                bytes: bytes,
                 subresource: subresource,
-                options
+                options: options
             )
         )
     }

@@ -90,10 +90,10 @@ package struct KubernetesClient: Sendable {
         _ resource: GroupVersionResource,
         namespace: String?,
         name: String,
-        _ type: PatchType,
-        _ bytes: [UInt8],
+        type: PatchType,
+        bytes: [UInt8],
         subresource: String? = nil,
-        _ options: WriteOptions = WriteOptions()
+        options: WriteOptions = WriteOptions()
     ) async throws -> Message {
         let verb = APIVerb.patch(type)
         var request = APIRequest(verb, resource, namespace: namespace, name: name, subresource: subresource)

@@ -33,7 +33,7 @@ extension AuthBook {
         for operation in transaction.success + transaction.failure {
             switch operation {
             case .range(let query): try self.requireReading(query.range, stamp)
-            case .put(let operation): try self.require(operation, stamp, leases)
+            case .put(let operation): try self.require(operation, by: stamp, leases: leases)
             case .delete(let operation): try self.require(operation, stamp)
             case .transaction(let nested): try self.require(nested, stamp, leases: leases)
             }
@@ -44,7 +44,7 @@ extension AuthBook {
     package func require(_ command: Command, _ stamp: AuthStamp, leases: LeaseBook) throws(AuthRefusal) {
         guard self.isEnabled else { return }
         switch command {
-        case .put(let operation): try self.require(operation, stamp, leases)
+        case .put(let operation): try self.require(operation, by: stamp, leases: leases)
         case .delete(let operation): try self.require(operation, stamp)
         case .transaction(let transaction): try self.require(transaction, stamp, leases: leases)
         case .revokeLease(let id): try self.requireWriting(keysOf: id, stamp, leases)
@@ -54,7 +54,7 @@ extension AuthBook {
         }
     }
 
-    private func require(_ put: PutOperation, _ stamp: AuthStamp?, _ leases: LeaseBook) throws(AuthRefusal) {
+    private func require(_ put: PutOperation, by stamp: AuthStamp?, leases: LeaseBook) throws(AuthRefusal) {
         let range = KeyRange(key: put.key)
         try self.requireWriting(range, stamp)
         // Who could not end a lease must not tie more keys to it.

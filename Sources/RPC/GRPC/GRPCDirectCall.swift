@@ -13,7 +13,7 @@ package final class GRPCDirectCall: Sendable {
 
     private let destination: Destination
 
-    init(_ request: HTTPServerRequest, _ response: HTTPDirectResponse, _ counts: GRPCMethodCounts) {
+    init(request: HTTPServerRequest, response: HTTPDirectResponse, counts: GRPCMethodCounts) {
         self.destination = .response(request, response, counts)
     }
 

@@ -30,7 +30,7 @@ package final class GRPCRouter: HTTPHandler {
 
     /// Adds a method by its path, with its messages as bytes. A later method with the same path replaces an earlier
     /// one.
-    func add(_ path: String, _ kind: GRPCMethodCounts.Kind, _ route: @escaping Route) {
+    func add(_ path: String, kind: GRPCMethodCounts.Kind, route: @escaping Route) {
         let method = Method(counts: GRPCMethodCounts(path: path, kind: kind), route: route)
         self.methods.withLock { $0[path] = method }
     }
@@ -44,7 +44,7 @@ package final class GRPCRouter: HTTPHandler {
     /// the event loop of the connection: it must not wait for anything, but may keep the call and finish it later from
     /// anywhere. What it throws is the call's status.
     package func registerDirect(_ path: String, _ handler: @escaping DirectRoute) {
-        self.add(path, .unary) { call in
+        self.add(path, kind: .unary) { call in
             let bytes = try await call.unaryMessage()
             let answer = try await GRPCDirectCall.answer(to: bytes, of: call.context, by: handler)
             try await call.finish(withFramed: answer)
@@ -62,7 +62,7 @@ package final class GRPCRouter: HTTPHandler {
         if let encoding = headers.first("grpc-encoding"), encoding != "identity" { return nil }
         let messageBytesMax = self.messageBytesMax
         return { body, response in
-            let call = GRPCDirectCall(request, response, method.counts)
+            let call = GRPCDirectCall(request: request, response: response, counts: method.counts)
             method.counts.didStart()
             do {
                 let message = try GRPCDeframer.only(body, messageBytesMax: messageBytesMax)
@@ -149,10 +149,10 @@ package final class GRPCRouter: HTTPHandler {
         if let timeout = context.timeout {
             response.cancelHandler(after: timeout)
         }
-        try await self.run(method, call, response)
+        try await self.run(method, call: call, response: response)
     }
 
-    private func run(_ method: Method, _ call: GRPCServerCall, _ response: any GRPCResponse) async throws {
+    private func run(_ method: Method, call: GRPCServerCall, response: any GRPCResponse) async throws {
         method.counts.didStart()
         defer { call.didEnd(.cancelled) }
         do {
@@ -181,7 +181,7 @@ package final class GRPCRouter: HTTPHandler {
             messageBytesMax: self.messageBytesMax,
             counts: method.counts
         )
-        try await self.run(method, call, response)
+        try await self.run(method, call: call, response: response)
         if let status = response.status { throw status }
     }
 }

@@ -38,7 +38,7 @@ final class TTRPCServerHandler: ChannelInboundHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch self.unwrapInboundIn(data) {
         case .oversized(let header):
-            self.refuse(header.streamID, .resourceExhausted, "request is too large", context)
+            self.refuse(header.streamID, code: .resourceExhausted, message: "request is too large", context: context)
         case .frame(let frame):
             // Data of streams that were refused, and kinds from the future, are dropped.
             if frame.kind == .request { self.receive(frame, context) }
@@ -50,20 +50,30 @@ final class TTRPCServerHandler: ChannelInboundHandler {
         guard streamID % 2 == 1, streamID > self.lastStreamID else {
             return self.refuse(
                 streamID,
-                .invalidArgument,
-                "stream id \(streamID) is even or not above the last",
-                context
+                code: .invalidArgument,
+                message: "stream id \(streamID) is even or not above the last",
+                context: context
             )
         }
         self.lastStreamID = streamID
         guard self.calls.count < self.callsMax else {
-            return self.refuse(streamID, .resourceExhausted, "too many calls on this connection", context)
+            return self.refuse(
+                streamID,
+                code: .resourceExhausted,
+                message: "too many calls on this connection",
+                context: context
+            )
         }
         let request: TTRPC.Request
         do {
             request = try TTRPC.Request(protobuf: frame.payload)
         } catch {
-            return self.refuse(streamID, .invalidArgument, "request cannot be decoded: \(error)", context)
+            return self.refuse(
+                streamID,
+                code: .invalidArgument,
+                message: "request cannot be decoded: \(error)",
+                context: context
+            )
         }
         let server = self.server
         let channel = context.channel
@@ -73,7 +83,7 @@ final class TTRPCServerHandler: ChannelInboundHandler {
             let response = await server.answer(request)
             channel.eventLoop.execute {
                 let (handler, context) = bound.value
-                handler.finish(streamID, response, context)
+                handler.finish(streamID, response: response, context: context)
             }
         }
         self.calls[streamID] = Call(task: task)
@@ -85,7 +95,7 @@ final class TTRPCServerHandler: ChannelInboundHandler {
         }
     }
 
-    private func finish(_ streamID: UInt32, _ response: TTRPC.Response, _ context: ChannelHandlerContext) {
+    private func finish(_ streamID: UInt32, response: TTRPC.Response, context: ChannelHandlerContext) {
         guard let call = self.calls.removeValue(forKey: streamID) else { return }
         call.timer?.cancel()
         self.send(response, on: streamID, context)
@@ -94,10 +104,10 @@ final class TTRPCServerHandler: ChannelInboundHandler {
     private func expire(_ streamID: UInt32, _ context: ChannelHandlerContext) {
         guard let call = self.calls.removeValue(forKey: streamID) else { return }
         call.task.cancel()
-        self.refuse(streamID, .deadlineExceeded, "deadline exceeded", context)
+        self.refuse(streamID, code: .deadlineExceeded, message: "deadline exceeded", context: context)
     }
 
-    private func refuse(_ streamID: UInt32, _ code: GRPCCode, _ message: String, _ context: ChannelHandlerContext) {
+    private func refuse(_ streamID: UInt32, code: GRPCCode, message: String, context: ChannelHandlerContext) {
         self.send(TTRPC.Response(GRPCStatus(code, message)), on: streamID, context)
     }
 

@@ -18,11 +18,11 @@ final class ExitBoard: Sendable {
         return await withTaskGroup(of: Void.self) { group in
             group.addTask {
                 try? await SuspendingClock().sleep(for: timeout)
-                self.resume(id, number, false)
+                self.resume(id, number: number, with: false)
             }
             let result = await withCheckedContinuation { continuation in
                 self.state.withLock { $0.waiters[id, default: [:]][number] = continuation }
-                if isOver() { self.resume(id, number, true) }
+                if isOver() { self.resume(id, number: number, with: true) }
             }
             group.cancelAll()
             return result
@@ -35,7 +35,7 @@ final class ExitBoard: Sendable {
         for waiter in waiters.values { waiter.resume(returning: true) }
     }
 
-    private func resume(_ id: String, _ number: Int, _ result: Bool) {
+    private func resume(_ id: String, number: Int, with result: Bool) {
         let waiter = self.state.withLock { $0.waiters[id]?.removeValue(forKey: number) }
         waiter?.resume(returning: result)
     }

@@ -14,7 +14,7 @@ struct NetworkPlugins: Sendable {
         var previous: JSONValue?
         do {
             for plugin in list.plugins where !Self.isIdle(plugin, pod) {
-                let output = try self.run("ADD", plugin, list, pod, previous: previous)
+                let output = try self.run("ADD", plugin: plugin, list: list, pod: pod, previous: previous)
                 previous = try JSONFile.decode(
                     JSONValue.self,
                     from: output,
@@ -43,7 +43,13 @@ struct NetworkPlugins: Sendable {
         var failure: (any Error)?
         for plugin in list.plugins.reversed() where !Self.isIdle(plugin, pod) {
             do {
-                _ = try self.run("DEL", plugin, list, pod, previous: list.version.hasPrefix("0.3") ? nil : result)
+                _ = try self.run(
+                    "DEL",
+                    plugin: plugin,
+                    list: list,
+                    pod: pod,
+                    previous: list.version.hasPrefix("0.3") ? nil : result
+                )
             } catch {
                 // The others must still let go of what they hold.
                 failure = failure ?? error
@@ -61,9 +67,9 @@ struct NetworkPlugins: Sendable {
 
     private func run(
         _ command: String,
-        _ plugin: JSONValue,
-        _ list: NetworkList,
-        _ pod: NetworkPod,
+        plugin: JSONValue,
+        list: NetworkList,
+        pod: NetworkPod,
         previous: JSONValue?
     ) throws -> [UInt8] {
         let type = Self.type(plugin)
@@ -75,7 +81,7 @@ struct NetworkPlugins: Sendable {
             )
         }
         let child = Child(path: path, arguments: [], environment: self.environment(command, pod))
-        let input = try JSONFile.encode(Self.configuration(plugin, list, pod, previous: previous))
+        let input = try JSONFile.encode(Self.configuration(plugin, list: list, pod: pod, previous: previous))
         let outcome: Child.Outcome
         do {
             outcome = try child.run(input: input, silenceMilliseconds: Self.silenceMilliseconds)
@@ -107,8 +113,8 @@ struct NetworkPlugins: Sendable {
     /// A plugin's own part of the list, with what the list, the chain and the pod add.
     private static func configuration(
         _ plugin: JSONValue,
-        _ list: NetworkList,
-        _ pod: NetworkPod,
+        list: NetworkList,
+        pod: NetworkPod,
         previous: JSONValue?
     ) -> JSONValue {
         var configuration = plugin.object ?? [:]

@@ -27,11 +27,11 @@ struct MetricFamily: Sendable {
     private let values: @Sendable (Usage) -> [Value]
 
     private init(
-        _ name: String,
-        _ type: CRI.MetricType,
-        _ help: String,
+        name: String,
+        type: CRI.MetricType,
+        help: String,
         labels: [String] = [],
-        _ values: @escaping @Sendable (Usage) -> [Value]
+        values: @escaping @Sendable (Usage) -> [Value]
     ) {
         self.name = name
         self.help = help
@@ -64,24 +64,24 @@ struct MetricFamily: Sendable {
     static let all: [MetricFamily] =
         [
             MetricFamily(
-                "container_cpu_usage_seconds_total",
-                .counter,
-                "Time on processors that was used, in seconds.",
+                name: "container_cpu_usage_seconds_total",
+                type: .counter,
+                help: "Time on processors that was used, in seconds.",
                 labels: ["cpu"]
             ) { [(["total"], $0.cpu.usageCoreNanoSeconds.value / 1_000_000_000)] },
-            MetricFamily("container_memory_usage_bytes", .gauge, "Memory in use, of whatever kind.") {
+            MetricFamily(name: "container_memory_usage_bytes", type: .gauge, help: "Memory in use, of whatever kind.") {
                 [([], $0.memory.usageBytes.value)]
             },
-            MetricFamily("container_memory_working_set_bytes", .gauge, "The working set.") {
+            MetricFamily(name: "container_memory_working_set_bytes", type: .gauge, help: "The working set.") {
                 [([], $0.memory.workingSetBytes.value)]
             },
-            MetricFamily("container_memory_rss", .gauge, "Memory that is no cache.") {
+            MetricFamily(name: "container_memory_rss", type: .gauge, help: "Memory that is no cache.") {
                 [([], $0.memory.rssBytes.value)]
             },
             MetricFamily(
-                "container_memory_failures_total",
-                .counter,
-                "Page faults.",
+                name: "container_memory_failures_total",
+                type: .counter,
+                help: "Page faults.",
                 labels: ["failure_type", "scope"]
             ) {
                 [
@@ -89,18 +89,19 @@ struct MetricFamily: Sendable {
                     (["pgmajfault", "container"], $0.memory.majorPageFaults.value),
                 ]
             },
-            MetricFamily("container_fs_usage_bytes", .gauge, "Bytes of the writable layer.") {
+            MetricFamily(name: "container_fs_usage_bytes", type: .gauge, help: "Bytes of the writable layer.") {
                 $0.layer.map { [([], $0.usedBytes.value)] } ?? []
             },
-            MetricFamily("container_processes", .gauge, "Processes and threads.") {
+            MetricFamily(name: "container_processes", type: .gauge, help: "Processes and threads.") {
                 $0.processes.map { [([], $0)] } ?? []
             },
-        ] + Self.network("receive", "came in", \.received) + Self.network("transmit", "went out", \.sent)
+        ] + Self.network("receive", went: "came in", direction: \.received)
+        + Self.network("transmit", went: "went out", direction: \.sent)
 
     private static func network(
         _ verb: String,
-        _ went: String,
-        _ direction: @escaping @Sendable (NetworkCounters) -> NetworkCounters.Direction
+        went: String,
+        direction: @escaping @Sendable (NetworkCounters) -> NetworkCounters.Direction
     ) -> [MetricFamily] {
         let parts: [(String, String, @Sendable (NetworkCounters.Direction) -> UInt64)] = [
             ("bytes", "Bytes that \(went).", { $0.bytes }), ("packets", "Packets that \(went).", { $0.packets }),
@@ -108,7 +109,12 @@ struct MetricFamily: Sendable {
             ("errors", "Errors with what \(went).", { $0.errors }),
         ]
         return parts.map { part, help, number in
-            MetricFamily("container_network_\(verb)_\(part)_total", .counter, help, labels: ["interface"]) { usage in
+            MetricFamily(
+                name: "container_network_\(verb)_\(part)_total",
+                type: .counter,
+                help: help,
+                labels: ["interface"]
+            ) { usage in
                 usage.network.map { ([$0.name], number(direction($0))) }
             }
         }

@@ -71,16 +71,16 @@ struct MountBuilder {
 
     private func podFiles() throws -> [OCISpecification.Mount] {
         var mounts: [Mount] = []
-        func bind(_ source: String?, _ destination: String, _ options: [String]) throws {
+        func bind(_ source: String?, to destination: String, options: [String]) throws {
             guard let source else { return }
             let options = ["rbind"] + options + (try self.lockedOptions(of: source, options))
             mounts.append(Mount(destination: destination, type: "bind", source: source, options: options))
         }
         let writable = self.config.linux.securityContext.readonlyRootfs ? "ro" : "rw"
-        try bind(self.files.hostsFile, "/etc/hosts", ["rprivate", writable])
-        try bind(self.files.hostnameFile, "/etc/hostname", ["rprivate", writable])
-        try bind(self.files.resolverFile, "/etc/resolv.conf", ["rprivate", writable])
-        try bind(self.files.sharedMemory, "/dev/shm", ["rprivate", "rw"])
+        try bind(self.files.hostsFile, to: "/etc/hosts", options: ["rprivate", writable])
+        try bind(self.files.hostnameFile, to: "/etc/hostname", options: ["rprivate", writable])
+        try bind(self.files.resolverFile, to: "/etc/resolv.conf", options: ["rprivate", writable])
+        try bind(self.files.sharedMemory, to: "/dev/shm", options: ["rprivate", "rw"])
         return mounts
     }
 

@@ -46,24 +46,42 @@ enum SeccompProfile {
         let held = Set(capabilities.map { String($0.dropFirst(4)) })
         var allowed = SeccompSyscalls.always
         for entry in SeccompSyscalls.byCapability where held.contains(entry.capability) { allowed += entry.names }
-        var rules = [self.rule(allowed, "SCMP_ACT_ALLOW")]
+        var rules = [self.rule(allowed, action: "SCMP_ACT_ALLOW")]
         // Ways of looking like an older kernel or another machine that programs do use.
         for persona: Int64 in [0, 8, 0x2_0000, 0x2_0008, 0xffff_ffff] {
-            rules.append(self.rule(["personality"], "SCMP_ACT_ALLOW", [self.argument(0, persona, "SCMP_CMP_EQ")]))
+            rules.append(
+                self.rule(
+                    ["personality"],
+                    action: "SCMP_ACT_ALLOW",
+                    arguments: [self.argument(0, value: persona, comparison: "SCMP_CMP_EQ")]
+                )
+            )
         }
         // All families but AF_ALG (38), which leads into drivers that few others reach, and AF_VSOCK (40), which leads
         // out of the machine past every network rule. Those above are named one by one: the filter compares 64 bits, of
         // which the kernel takes 32, so that a number above all may be any.
-        rules.append(self.rule(["socket"], "SCMP_ACT_ALLOW", [self.argument(0, 38, "SCMP_CMP_LT")]))
+        rules.append(
+            self.rule(
+                ["socket"],
+                action: "SCMP_ACT_ALLOW",
+                arguments: [self.argument(0, value: 38, comparison: "SCMP_CMP_LT")]
+            )
+        )
         for family: Int64 in [39, 41, 42, 43, 44, 45] {
-            rules.append(self.rule(["socket"], "SCMP_ACT_ALLOW", [self.argument(0, family, "SCMP_CMP_EQ")]))
+            rules.append(
+                self.rule(
+                    ["socket"],
+                    action: "SCMP_ACT_ALLOW",
+                    arguments: [self.argument(0, value: family, comparison: "SCMP_CMP_EQ")]
+                )
+            )
         }
         if !held.contains("SYS_ADMIN") {
             // Processes and threads, but no new namespaces: all CLONE_NEW flags must be clear.
-            let flags = self.argument(0, 0x7e02_0000, "SCMP_CMP_MASKED_EQ")
-            rules.append(self.rule(["clone"], "SCMP_ACT_ALLOW", [flags]))
+            let flags = self.argument(0, value: 0x7e02_0000, comparison: "SCMP_CMP_MASKED_EQ")
+            rules.append(self.rule(["clone"], action: "SCMP_ACT_ALLOW", arguments: [flags]))
             // clone3 has its flags in memory, out of a filter's sight: as on an older kernel, libraries fall back.
-            rules.append(self.rule(["clone3"], "SCMP_ACT_ERRNO", [], errno: 38))
+            rules.append(self.rule(["clone3"], action: "SCMP_ACT_ERRNO", arguments: [], errno: 38))
         }
         return .object([
             "defaultAction": .string("SCMP_ACT_ERRNO"),
@@ -83,8 +101,8 @@ enum SeccompProfile {
 
     private static func rule(
         _ names: [String],
-        _ action: String,
-        _ arguments: [JSONValue] = [],
+        action: String,
+        arguments: [JSONValue] = [],
         errno: Int64? = nil
     ) -> JSONValue {
         var rule: JSONObject = ["names": .array(names.map { .string($0) }), "action": .string(action)]
@@ -93,7 +111,7 @@ enum SeccompProfile {
         return .object(rule)
     }
 
-    private static func argument(_ index: Int64, _ value: Int64, _ comparison: String) -> JSONValue {
+    private static func argument(_ index: Int64, value: Int64, comparison: String) -> JSONValue {
         .object([
             "index": .integer(index), "value": .integer(value), "valueTwo": .integer(0), "op": .string(comparison),
         ])

@@ -19,7 +19,9 @@ struct ChannelPortForward: WebSocketSession {
             group.addTask { await self.receive(socket, inputs) }
             await withTaskGroup(of: Void.self) { forwards in
                 for (index, port) in ports.enumerated() {
-                    forwards.addTask { await self.forward(UInt8(index * 2), port, inputs[index], socket) }
+                    forwards.addTask {
+                        await self.forward(UInt8(index * 2), port: port, input: inputs[index], socket: socket)
+                    }
                 }
                 await forwards.waitForAll()
             }
@@ -28,7 +30,7 @@ struct ChannelPortForward: WebSocketSession {
         }
     }
 
-    private func forward(_ channel: UInt8, _ port: UInt16, _ input: BytePipe, _ socket: WebSocketConnection) async {
+    private func forward(_ channel: UInt8, port: UInt16, input: BytePipe, socket: WebSocketConnection) async {
         let number = ByteBuffer(bytes: [UInt8(truncatingIfNeeded: port), UInt8(port >> 8)])
         do {
             try await socket.send(self.channels.encode(channel: channel, number))

@@ -17,7 +17,7 @@ struct ChannelRemoteCommand: WebSocketSession {
         if self.options.error { streams.error = self.sink(.error, socket) }
         let (input, resize) = (streams.input, streams.resize)
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { await self.receive(socket, input, resize) }
+            group.addTask { await self.receive(socket, input: input, resize: resize) }
             if let outcome = await self.command.run(streams) {
                 await self.report(outcome, socket)
             }
@@ -31,7 +31,7 @@ struct ChannelRemoteCommand: WebSocketSession {
     }
 
     /// Sorts what the client sends until it closes.
-    private func receive(_ socket: WebSocketConnection, _ input: BytePipe?, _ resize: BytePipe?) async {
+    private func receive(_ socket: WebSocketConnection, input: BytePipe?, resize: BytePipe?) async {
         var decoder = ChannelDecoder(self.channels)
         do {
             while let piece = try await socket.next() {

@@ -20,7 +20,7 @@ struct PortForward: Sendable {
                 do throws(SyscallError) {
                     return try LoopbackSocket.connect(port: port, isIPv6: true, networkNamespace: path)
                 } catch let second {
-                    throw Self.failure(id, path, port, first, second)
+                    throw Self.failure(id, path: path, port: port, first: first, second: second)
                 }
             }
         }
@@ -28,10 +28,10 @@ struct PortForward: Sendable {
 
     private static func failure(
         _ id: String,
-        _ path: String?,
-        _ port: UInt16,
-        _ first: SyscallError,
-        _ second: SyscallError
+        path: String?,
+        port: UInt16,
+        first: SyscallError,
+        second: SyscallError
     ) -> RuntimeError {
         let texts = (ErrorNumber.text(first.errno).lowercased(), ErrorNumber.text(second.errno).lowercased())
         return RuntimeError(

@@ -14,7 +14,7 @@ struct StreamingHandler: HTTPHandler {
             guard path.count == 2, let ticket = self.tickets.take(path[1]), ticket.name == path[0] else {
                 throw StreamUpgrade.Refusal(status: 404, message: "404 page not found")
             }
-            try await self.serve(ticket, request, response)
+            try await self.serve(ticket, request: request, response: response)
         } catch let refusal as StreamUpgrade.Refusal {
             var headers = refusal.headers
             headers.set("content-type", "text/plain; charset=utf-8")
@@ -27,8 +27,8 @@ struct StreamingHandler: HTTPHandler {
 
     private func serve(
         _ ticket: StreamTicket,
-        _ request: HTTPServerRequest,
-        _ response: HTTPResponseWriter
+        request: HTTPServerRequest,
+        response: HTTPResponseWriter
     ) async throws {
         let headers = request.head.headers
         let connection = IdleWatch(ServerTunnel(request, response))
@@ -48,7 +48,7 @@ struct StreamingHandler: HTTPHandler {
             ]
             try await response.sendHead(status: 101, headers: answer)
             let spdy = SPDYConnection(connection, role: .server)
-            await connection.run { await self.run(ticket, chosen, spdy) }
+            await connection.run { await self.run(ticket, chosen: chosen, spdy: spdy) }
         } else {
             throw StreamUpgrade.Refusal(status: 400, message: "Upgrade request required")
         }
@@ -81,7 +81,7 @@ struct StreamingHandler: HTTPHandler {
         )
     }
 
-    private func run(_ ticket: StreamTicket, _ chosen: String, _ spdy: SPDYConnection) async {
+    private func run(_ ticket: StreamTicket, chosen: String, spdy: SPDYConnection) async {
         if case .portForward(let request) = ticket {
             return await PortForwardSession(engine: self.engine, request: request).run(spdy)
         }

@@ -14,8 +14,8 @@ struct AffinityTerm: Hashable, Sendable {
         var selector = (try? LabelSelector(term.labelSelector)) ?? .nothing
         let labels = pod.metadata.labels
         if term.labelSelector != nil {
-            let same = term.matchLabelKeys.compactMap { Self.requirement($0, labels, .isIn) }
-            let other = term.mismatchLabelKeys.compactMap { Self.requirement($0, labels, .isNotIn) }
+            let same = term.matchLabelKeys.compactMap { Self.requirement($0, labels: labels, match: .isIn) }
+            let other = term.mismatchLabelKeys.compactMap { Self.requirement($0, labels: labels, match: .isNotIn) }
             selector = LabelSelector(selector.requirements + same + other)
         }
         self.selector = selector
@@ -34,8 +34,8 @@ struct AffinityTerm: Hashable, Sendable {
 
     private static func requirement(
         _ key: String,
-        _ labels: [String: String],
-        _ match: LabelRequirement.Operator
+        labels: [String: String],
+        match: LabelRequirement.Operator
     ) -> LabelRequirement? {
         labels[key].flatMap { try? LabelRequirement(key: key, operator: match, values: [$0]) }
     }

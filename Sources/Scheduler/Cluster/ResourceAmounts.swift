@@ -25,11 +25,11 @@ struct ResourceAmounts: Hashable, Sendable {
     }
 
     static func + (left: ResourceAmounts, right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, right) { Self.bounded($0.addingReportingOverflow($1), $0) }
+        Self.combine(left, with: right) { Self.bounded($0.addingReportingOverflow($1), $0) }
     }
 
     static func - (left: ResourceAmounts, right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, right) { Self.bounded($0.subtractingReportingOverflow($1), $0) }
+        Self.combine(left, with: right) { Self.bounded($0.subtractingReportingOverflow($1), $0) }
     }
 
     /// A sum or difference that does not fit is as far on the side of its first part as there are numbers.
@@ -40,13 +40,13 @@ struct ResourceAmounts: Hashable, Sendable {
 
     /// The greater of both, of each resource.
     static func max(_ left: ResourceAmounts, _ right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, right) { Swift.max($0, $1) }
+        Self.combine(left, with: right) { Swift.max($0, $1) }
     }
 
     private static func combine(
         _ left: ResourceAmounts,
-        _ right: ResourceAmounts,
-        _ operation: (Int64, Int64) -> Int64
+        with right: ResourceAmounts,
+        by operation: (Int64, Int64) -> Int64
     ) -> ResourceAmounts {
         var result = ResourceAmounts()
         result.milliCPU = operation(left.milliCPU, right.milliCPU)

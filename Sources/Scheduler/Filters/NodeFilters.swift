@@ -15,10 +15,10 @@ struct NodeFilters: Sendable {
     private let filters: [any Filter]
 
     init(_ pod: ScheduledPod, _ cluster: ClusterState) {
-        self.init(pod, cluster, Self.all.compactMap { $0.init(pod, cluster) })
+        self.init(pod: pod, cluster: cluster, filters: Self.all.compactMap { $0.init(pod, cluster) })
     }
 
-    private init(_ pod: ScheduledPod, _ cluster: ClusterState, _ filters: [any Filter]) {
+    private init(pod: ScheduledPod, cluster: ClusterState, filters: [any Filter]) {
         self.pod = pod
         self.cluster = cluster
         self.filters = filters
@@ -27,7 +27,8 @@ struct NodeFilters: Sendable {
     /// The same for the cluster with fewer pods. What had nothing to say about all of them has nothing to say now.
     func reduced(to cluster: ClusterState) -> NodeFilters {
         let looksAround = self.filters.contains { Self.lookingAround.contains(type(of: $0).name) }
-        return looksAround ? NodeFilters(self.pod, cluster) : NodeFilters(self.pod, cluster, self.filters)
+        return looksAround
+            ? NodeFilters(self.pod, cluster) : NodeFilters(pod: self.pod, cluster: cluster, filters: self.filters)
     }
 
     /// The reason why the node is infeasible, and the filter plugin that gave it; nil if it is feasible. Pods nominated

@@ -14,7 +14,7 @@ struct SpreadConstraint: Sendable {
     /// Matching pods by the value of the topology key.
     let counts: [String: Int]
 
-    init(_ constraint: CoreV1.TopologySpreadConstraint, _ pod: ScheduledPod, _ cluster: ClusterState) {
+    init(constraint: CoreV1.TopologySpreadConstraint, pod: ScheduledPod, cluster: ClusterState) {
         self.topologyKey = constraint.topologyKey
         self.maxSkew = Int(constraint.maxSkew)
         self.isRequired = constraint.whenUnsatisfiable != "ScheduleAnyway"

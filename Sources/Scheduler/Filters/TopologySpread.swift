@@ -9,7 +9,7 @@ struct TopologySpread: Filter {
     init?(_ pod: ScheduledPod, _ cluster: ClusterState) {
         self.constraints = pod.pod.spec.topologySpreadConstraints
             .filter { $0.whenUnsatisfiable != "ScheduleAnyway" }
-            .map { SpreadConstraint($0, pod, cluster) }
+            .map { SpreadConstraint(constraint: $0, pod: pod, cluster: cluster) }
         if self.constraints.isEmpty { return nil }
     }
 

@@ -10,7 +10,7 @@ enum SpreadScore: Score {
         var wishes = pod.pod.spec.topologySpreadConstraints.filter { $0.whenUnsatisfiable == "ScheduleAnyway" }
         if pod.pod.spec.topologySpreadConstraints.isEmpty { wishes = Self.defaults(for: pod) }
         guard !wishes.isEmpty, nodes.count > 1 else { return nil }
-        let constraints = wishes.map { SpreadConstraint($0, pod, cluster) }
+        let constraints = wishes.map { SpreadConstraint(constraint: $0, pod: pod, cluster: cluster) }
         let raw = nodes.map { node in
             constraints.reduce(0.0) { sum, constraint in
                 guard let value = node.labels[constraint.topologyKey] else { return sum }

@@ -121,7 +121,7 @@ struct BoltTree {
     }
 
     private func encodedLeaf(page: UInt64, overflow: UInt32) -> [UInt8] {
-        var bytes = Self.header(page, BoltFormat.leafPage, count: self.leaves.count, overflow)
+        var bytes = Self.header(page, flags: BoltFormat.leafPage, count: self.leaves.count, overflow: overflow)
         bytes.reserveCapacity(self.leafBytes)
         var position = BoltFormat.pageHeaderSize + self.leaves.count * BoltFormat.elementSize
         for leaf in self.leaves {
@@ -141,7 +141,7 @@ struct BoltTree {
     private static func write(_ children: [Child], to output: BoltOutput) throws(StorageError) -> UInt64 {
         let size = children.reduce(BoltFormat.pageHeaderSize) { $0 + Level.size($1) }
         let (page, overflow) = output.reserve(bytes: size)
-        var bytes = Self.header(page, BoltFormat.branchPage, count: children.count, overflow)
+        var bytes = Self.header(page, flags: BoltFormat.branchPage, count: children.count, overflow: overflow)
         var position = BoltFormat.pageHeaderSize + children.count * BoltFormat.elementSize
         for child in children {
             bytes.append(littleEndian: UInt32(position - bytes.count))
@@ -154,7 +154,7 @@ struct BoltTree {
         return page
     }
 
-    private static func header(_ page: UInt64, _ flags: UInt16, count: Int, _ overflow: UInt32) -> [UInt8] {
+    private static func header(_ page: UInt64, flags: UInt16, count: Int, overflow: UInt32) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.append(littleEndian: page)
         bytes.append(littleEndian: flags)

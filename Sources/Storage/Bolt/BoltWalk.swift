@@ -43,8 +43,8 @@ package final class BoltWalk {
     ) throws {
         var last: [UInt8]?
         switch bucket.root {
-        case .page(let number): try self.visit(number, depth: 0, &last, body)
-        case .inline(let page): try self.visitLeaf(page, &last, body)
+        case .page(let number): try self.visit(number, depth: 0, last: &last, body)
+        case .inline(let page): try self.visitLeaf(page, last: &last, body)
         }
     }
 
@@ -66,7 +66,7 @@ package final class BoltWalk {
     private func visit(
         _ number: UInt64,
         depth: Int,
-        _ last: inout [UInt8]?,
+        last: inout [UInt8]?,
         _ body: (Span<UInt8>, Span<UInt8>, UInt64?) throws -> Void
     ) throws {
         guard depth < Self.depthMax else {
@@ -75,20 +75,20 @@ package final class BoltWalk {
         let extent = try self.file.extent(of: number)
         for offset in 0..<extent { try self.reach(number + offset) }
         let page = try self.file.page(number, extent: extent)
-        guard page.kind == .branch else { return try self.visitLeaf(page, &last, body) }
+        guard page.kind == .branch else { return try self.visitLeaf(page, last: &last, body) }
         for index in 0..<page.count {
             let (key, child) = try page.child(index)
             // All that stands below it is at or after its key, and what stood before it is not.
             if let last, !last.lexicographicallyPrecedes(page.bytes[key]) {
                 throw StorageError.damaged(self.file.path, page: number, "keys are out of order")
             }
-            try self.visit(child, depth: depth + 1, &last, body)
+            try self.visit(child, depth: depth + 1, last: &last, body)
         }
     }
 
     private func visitLeaf(
         _ page: BoltPage,
-        _ last: inout [UInt8]?,
+        last: inout [UInt8]?,
         _ body: (Span<UInt8>, Span<UInt8>, UInt64?) throws -> Void
     ) throws {
         for index in 0..<page.count {

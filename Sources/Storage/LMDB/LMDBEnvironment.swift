@@ -25,17 +25,17 @@ final class LMDBEnvironment: Sendable {
     /// `isReadOnly`: a file that nobody changes, such as a copy; it is opened without a lock file beside it.
     init(path: String, sizeMax: Int, readersMax: Int, treesMax: Int, isReadOnly: Bool = false) throws(StorageError) {
         var created: OpaquePointer?
-        try Self.check(mdb_env_create(&created), "create environment", path)
+        try Self.check(mdb_env_create(&created), call: "create environment", path: path)
         guard let created else { throw StorageError(.inputOutput, "create environment \(path)") }
         do throws(StorageError) {
-            try Self.check(mdb_env_set_mapsize(created, sizeMax), "reserve address space", path)
-            try Self.check(mdb_env_set_maxreaders(created, UInt32(readersMax)), "set readers", path)
-            try Self.check(mdb_env_set_maxdbs(created, UInt32(treesMax)), "set trees", path)
+            try Self.check(mdb_env_set_mapsize(created, sizeMax), call: "reserve address space", path: path)
+            try Self.check(mdb_env_set_maxreaders(created, UInt32(readersMax)), call: "set readers", path: path)
+            try Self.check(mdb_env_set_maxdbs(created, UInt32(treesMax)), call: "set trees", path: path)
             if !isReadOnly { try Self.reserveLockFile(path, readersMax) }
             // NOTLS: a read transaction belongs to its object, not to a thread. NORDAHEAD: reads are random.
             let mode = isReadOnly ? MDB_RDONLY | MDB_NOLOCK : MDB_NOSYNC | MDB_NORDAHEAD
             let flags = UInt32(MDB_NOSUBDIR | MDB_NOTLS | mode)
-            try Self.check(mdb_env_open(created, path, flags, 0o600), "open", path)
+            try Self.check(mdb_env_open(created, path, flags, 0o600), call: "open", path: path)
         } catch {
             mdb_env_close(created)
             throw error
@@ -81,7 +81,7 @@ final class LMDBEnvironment: Sendable {
         guard let transaction, result == 0 else {
             // One that began before a page was found missing would keep all others from writing.
             if let transaction { mdb_txn_abort(transaction) }
-            try Self.check(result, "begin transaction", self.path)
+            try Self.check(result, call: "begin transaction", path: self.path)
             throw StorageError(.inputOutput, "begin transaction \(self.path)")
         }
         return transaction
@@ -106,12 +106,12 @@ final class LMDBEnvironment: Sendable {
             let result = self.call { mdb_dbi_open(transaction, name, UInt32(MDB_CREATE), &index) }
             guard result == 0 else {
                 mdb_txn_abort(transaction)
-                try Self.check(result, "open tree \(name)", self.path)
+                try Self.check(result, call: "open tree \(name)", path: self.path)
                 return []
             }
             trees.append(Tree(rawValue: index))
         }
-        try Self.check(mdb_txn_commit(transaction), "commit", self.path)
+        try Self.check(mdb_txn_commit(transaction), call: "commit", path: self.path)
         return trees
     }
 
@@ -126,10 +126,10 @@ final class LMDBEnvironment: Sendable {
             case MDB_NOTFOUND: break
             case let result:
                 mdb_txn_abort(transaction)
-                try Self.check(result, "open tree \(name)", self.path)
+                try Self.check(result, call: "open tree \(name)", path: self.path)
             }
         }
-        try Self.check(mdb_txn_commit(transaction), "commit", self.path)
+        try Self.check(mdb_txn_commit(transaction), call: "commit", path: self.path)
         return trees
     }
 
@@ -139,14 +139,14 @@ final class LMDBEnvironment: Sendable {
         guard descriptor >= 0 else { throw StorageError(.inputOutput, "open \(path)", errno: errno) }
         defer { close(descriptor) }
         let result = self.call { mdb_env_copyfd2(self.environment, descriptor, UInt32(MDB_CP_COMPACT)) }
-        try Self.check(result, "copy \(self.path) to", path)
+        try Self.check(result, call: "copy \(self.path) to", path: path)
         guard fdatasync(descriptor) == 0 else { throw StorageError(.inputOutput, "sync \(path)", errno: errno) }
     }
 
     /// The descriptor of the data file.
     func descriptor() throws(StorageError) -> Int32 {
         var descriptor: Int32 = -1
-        try Self.check(mdb_env_get_fd(self.environment, &descriptor), "find descriptor", self.path)
+        try Self.check(mdb_env_get_fd(self.environment, &descriptor), call: "find descriptor", path: self.path)
         return descriptor
     }
 
@@ -154,13 +154,13 @@ final class LMDBEnvironment: Sendable {
     func size() throws(StorageError) -> Int {
         var info = MDB_envinfo()
         var stat = MDB_stat()
-        try Self.check(mdb_env_info(self.environment, &info), "examine", self.path)
-        try Self.check(mdb_env_stat(self.environment, &stat), "examine", self.path)
+        try Self.check(mdb_env_info(self.environment, &info), call: "examine", path: self.path)
+        try Self.check(mdb_env_stat(self.environment, &stat), call: "examine", path: self.path)
         let page = Int(stat.ms_psize)
         return (Int(info.me_last_pgno) + 1) * page
     }
 
-    static func check(_ result: Int32, _ call: String, _ path: String) throws(StorageError) {
+    static func check(_ result: Int32, call: String, path: String) throws(StorageError) {
         guard result != 0 else { return }
         // Positive numbers are the system's, with a text of its own.
         let reason = result > 0 ? "" : ": \(String(cString: mdb_strerror(result)))"

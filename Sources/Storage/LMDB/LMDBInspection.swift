@@ -114,7 +114,7 @@ struct LMDBInspection {
                 throw self.damage(number, "node \(index) is broken")
             }
             if isLeaf {
-                try self.take(node, index, of: page, number, &walk)
+                try self.take(node, index: index, of: page, number: number, walk: &walk)
                 continue
             }
             // The first child has all that comes before the second one's key.
@@ -156,10 +156,10 @@ struct LMDBInspection {
 
     private mutating func take(
         _ node: Node,
-        _ index: Int,
+        index: Int,
         of page: [UInt8],
-        _ number: UInt64,
-        _ walk: inout Walk
+        number: UInt64,
+        walk: inout Walk
     ) throws(StorageError) {
         guard !node.key.isEmpty, walk.last.map({ walk.precedes($0, node.key) }) ?? true,
             !walk.precedes(node.key, walk.start)

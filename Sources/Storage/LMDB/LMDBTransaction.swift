@@ -135,7 +135,7 @@ final class LMDBTransaction {
     }
 
     private func check(_ result: Int32, _ call: String) throws(StorageError) {
-        try LMDBEnvironment.check(result, call, self.environment.path)
+        try LMDBEnvironment.check(result, call: call, path: self.environment.path)
     }
 
     private func failure(_ result: Int32, _ call: String) -> StorageError {

@@ -48,7 +48,7 @@ enum LogFrame {
         header.append(bigEndian: length)
         header.append(bigEndian: Checksum.of(frame[Self.headerSize...]))
         header.append(bigEndian: ~length)
-        header.append(bigEndian: Self.headerChecksum(header[...], salt, offset))
+        header.append(bigEndian: Self.headerChecksum(header[...], salt: salt, offset: offset))
         frame.replaceSubrange(..<Self.headerSize, with: header)
         frame.append(contentsOf: repeatElement(0, count: Self.size(ofPayload: count) - frame.count))
     }
@@ -58,7 +58,9 @@ enum LogFrame {
         guard offset + Self.headerSize <= segment.count else { return .empty }
         let header = segment[offset..<offset + Self.headerSize]
         if Zeros.fill(header) { return .empty }
-        guard let length = Self.length(header, salt, offset) else { return .damaged("frame header is broken") }
+        guard let length = Self.length(header, salt: salt, offset: offset) else {
+            return .damaged("frame header is broken")
+        }
         let next = offset + Self.size(ofPayload: length)
         guard next <= segment.count else { return .damaged("frame is longer than its segment") }
         let payload = offset + Self.headerSize..<offset + Self.headerSize + length
@@ -79,15 +81,15 @@ enum LogFrame {
         return nil
     }
 
-    private static func length(_ header: ArraySlice<UInt8>, _ salt: UInt64, _ offset: Int) -> Int? {
+    private static func length(_ header: ArraySlice<UInt8>, salt: UInt64, offset: Int) -> Int? {
         let fields = Array(header)
         let length = fields.span.bigEndian32(at: 0)
-        let checksum = Self.headerChecksum(fields[..<12], salt, offset)
+        let checksum = Self.headerChecksum(fields[..<12], salt: salt, offset: offset)
         guard fields.span.bigEndian32(at: 8) == ~length, fields.span.bigEndian32(at: 12) == checksum else { return nil }
         return Int(length)
     }
 
-    private static func headerChecksum(_ fields: ArraySlice<UInt8>, _ salt: UInt64, _ offset: Int) -> UInt32 {
+    private static func headerChecksum(_ fields: ArraySlice<UInt8>, salt: UInt64, offset: Int) -> UInt32 {
         Checksum.of(fields, after: Checksum.of(UInt64(offset), after: Checksum.of(salt)))
     }
 

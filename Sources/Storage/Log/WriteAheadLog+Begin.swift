@@ -16,7 +16,7 @@ extension WriteAheadLog {
             throw StorageError(.inputOutput, "there is a log already: \(name)")
         }
         let header = SegmentHeader(sequence: 1, salt: settings.drawSalt(), base: base, hardState: hardState)
-        try Self.make(header, [], on: disk, settings)
+        try Self.make(header, entries: [], on: disk, settings: settings)
     }
 
     /// Reads a damaged log from after an applied entry up to the next damage. Changes nothing.
@@ -43,7 +43,7 @@ extension WriteAheadLog {
             hardState: hardState,
             startsOver: true
         )
-        try Self.make(header, entries, on: disk, settings)
+        try Self.make(header, entries: entries, on: disk, settings: settings)
         for name in void.map(SegmentHeader.name) { try disk.rename(name, to: name + ".damaged") }
         try disk.sync()
     }
@@ -51,9 +51,9 @@ extension WriteAheadLog {
     /// Makes a segment, which comes to be with all its entries or not at all.
     private static func make(
         _ header: SegmentHeader,
-        _ entries: [LogEntry],
+        entries: [LogEntry],
         on disk: any Disk,
-        _ settings: Settings
+        settings: Settings
     ) throws(StorageError) {
         var bytes = LogFrame.encode(header.encoded(), salt: 0, offset: 0)
         if !entries.isEmpty {

@@ -111,7 +111,7 @@ package final class WriteAheadLog {
                 base: contents.base,
                 hardState: contents.hardState
             )
-            first = try Self.makeSegment(disk, settings, header, payload: 0)
+            first = try Self.makeSegment(disk, settings: settings, header: header, payload: 0)
         }
         let log = WriteAheadLog(disk: disk, settings: settings, sealed: sealed, active: first, contents: contents)
         return (log, contents)
@@ -129,8 +129,8 @@ package final class WriteAheadLog {
 
     private static func makeSegment(
         _ disk: any Disk,
-        _ settings: Settings,
-        _ header: SegmentHeader,
+        settings: Settings,
+        header: SegmentHeader,
         payload: Int
     ) throws(StorageError) -> Segment {
         let file = try disk.open(SegmentHeader.name(header.sequence))
@@ -215,7 +215,7 @@ package final class WriteAheadLog {
             hardState: hardState,
             startsOver: true
         )
-        let next = try Self.makeSegment(self.disk, self.settings, header, payload: 0)
+        let next = try Self.makeSegment(self.disk, settings: self.settings, header: header, payload: 0)
         let void = self.sealed.map(\.sequence) + [self.active.header.sequence]
         self.sealed = []
         self.active = next
@@ -238,7 +238,7 @@ package final class WriteAheadLog {
             base: self.last,
             hardState: self.hardState
         )
-        let next = try Self.makeSegment(self.disk, self.settings, header, payload: payload)
+        let next = try Self.makeSegment(self.disk, settings: self.settings, header: header, payload: payload)
         self.sealed.append((self.active.header.sequence, self.last.index))
         self.active = next
     }

@@ -69,7 +69,7 @@ struct HeadTree {
         let start = Self.suffix(of: range.start) == nil ? range.start : Self.bucketKey(range.start)
         let failure = try self.transaction.visit(self.tree, from: start) { key, value throws(MVCCError) in
             if key.count > Self.keySizeMax {
-                return try self.visitBucket(key, value, range, body)
+                return try self.visitBucket(key, value: value, range: range, body)
             }
             if let end, !Self.precedes(key, end) { return false }
             guard let head = Self.head(value, of: key) else {
@@ -82,8 +82,8 @@ struct HeadTree {
 
     private func visitBucket(
         _ key: Span<UInt8>,
-        _ value: Span<UInt8>,
-        _ range: KeyRange,
+        value: Span<UInt8>,
+        range: KeyRange,
         _ body: (Span<UInt8>, KeyHead) throws(MVCCError) -> Bool
     ) throws(MVCCError) -> Bool {
         let prefix = key.withUnsafeBufferPointer { Array($0.dropLast()) }

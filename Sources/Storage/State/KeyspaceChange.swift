@@ -9,12 +9,12 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
     package override var counts: KeyCounts? { self.changedCounts }
 
     override init(
-        _ transaction: LMDBTransaction,
-        _ trees: StateTrees,
-        _ history: CountsHistory,
-        _ damage: DamageReport
+        transaction: LMDBTransaction,
+        trees: StateTrees,
+        history: CountsHistory,
+        damage: DamageReport
     ) throws(StorageError) {
-        try super.init(transaction, trees, history, damage)
+        try super.init(transaction: transaction, trees: trees, history: history, damage: damage)
         self.changedCounts = history.counts(of: transaction.id - 1)
     }
 

@@ -18,10 +18,10 @@ package class KeyspaceView: KeyspaceReader {
     package var counts: KeyCounts? { self.history.counts(of: self.transaction.id) }
 
     init(
-        _ transaction: LMDBTransaction,
-        _ trees: StateTrees,
-        _ history: CountsHistory,
-        _ damage: DamageReport
+        transaction: LMDBTransaction,
+        trees: StateTrees,
+        history: CountsHistory,
+        damage: DamageReport
     ) throws(StorageError) {
         self.transaction = transaction
         self.trees = trees

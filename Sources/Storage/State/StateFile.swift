@@ -56,12 +56,22 @@ package final class StateFile: Sendable {
 
     /// Begins a view of what is applied by now. It keeps old pages from being reused: do not hold it for long.
     package func view() throws(StorageError) -> KeyspaceView {
-        try KeyspaceView(self.environment.read(), self.trees, self.history, self.damage)
+        try KeyspaceView(
+            transaction: self.environment.read(),
+            trees: self.trees,
+            history: self.history,
+            damage: self.damage
+        )
     }
 
     /// Begins a change; the calling thread is the only one that makes any.
     package func change() throws(StorageError) -> KeyspaceChange {
-        try KeyspaceChange(self.environment.write(), self.trees, self.history, self.damage)
+        try KeyspaceChange(
+            transaction: self.environment.write(),
+            trees: self.trees,
+            history: self.history,
+            damage: self.damage
+        )
     }
 
     /// Counts the keys there are. Called by the thread that makes changes, when it does not know them.

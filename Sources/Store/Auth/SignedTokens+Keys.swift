@@ -28,14 +28,35 @@ extension SignedTokens {
             case .signing(let key): await keys.add(pss: key, digestAlgorithm: method.digest)
             case .verifying(let key): await keys.add(pss: key, digestAlgorithm: method.digest)
             }
-        case .es256: try await Self.add(ES256PrivateKey.self, method, publicKey, privateKey, to: keys)
-        case .es384: try await Self.add(ES384PrivateKey.self, method, publicKey, privateKey, to: keys)
-        case .es512: try await Self.add(ES512PrivateKey.self, method, publicKey, privateKey, to: keys)
+        case .es256:
+            try await Self.add(
+                ES256PrivateKey.self,
+                method: method,
+                publicKey: publicKey,
+                privateKey: privateKey,
+                to: keys
+            )
+        case .es384:
+            try await Self.add(
+                ES384PrivateKey.self,
+                method: method,
+                publicKey: publicKey,
+                privateKey: privateKey,
+                to: keys
+            )
+        case .es512:
+            try await Self.add(
+                ES512PrivateKey.self,
+                method: method,
+                publicKey: publicKey,
+                privateKey: privateKey,
+                to: keys
+            )
         case .edDSA:
             let half = try Self.half(
                 method,
-                publicKey,
-                privateKey,
+                publicKey: publicKey,
+                privateKey: privateKey,
                 readPublic: { text, _ in try EdDSA.PublicKey(pem: text) },
                 readPrivate: { try EdDSA.PrivateKey(pem: $0) },
                 publicOf: { $0.publicKey }
@@ -49,15 +70,15 @@ extension SignedTokens {
 
     private static func add<Curve: ECDSACurveType>(
         _ type: ECDSA.PrivateKey<Curve>.Type,
-        _ method: Method,
-        _ publicKey: String?,
-        _ privateKey: String?,
+        method: Method,
+        publicKey: String?,
+        privateKey: String?,
         to keys: JWTKeyCollection
     ) async throws(StoreError) {
         let half = try Self.half(
             method,
-            publicKey,
-            privateKey,
+            publicKey: publicKey,
+            privateKey: privateKey,
             readPublic: { text, isCertificate in
                 try isCertificate ? ECDSA.PublicKey<Curve>(certificate: text) : ECDSA.PublicKey<Curve>(pem: text)
             },
@@ -77,8 +98,8 @@ extension SignedTokens {
     ) throws(StoreError) -> Half<Insecure.RSA.PrivateKey, Insecure.RSA.PublicKey> {
         try Self.half(
             method,
-            publicKey,
-            privateKey,
+            publicKey: publicKey,
+            privateKey: privateKey,
             readPublic: { text, isCertificate in
                 try isCertificate ? Insecure.RSA.PublicKey(certificatePEM: text) : Insecure.RSA.PublicKey(pem: text)
             },
@@ -90,16 +111,18 @@ extension SignedTokens {
     /// Reads what is given of a pair, and holds one half against the other.
     private static func half<Private, Public: Equatable>(
         _ method: Method,
-        _ publicKey: String?,
-        _ privateKey: String?,
+        publicKey: String?,
+        privateKey: String?,
         readPublic: (_ text: String, _ isCertificate: Bool) throws -> Public,
         readPrivate: (String) throws -> Private,
         publicOf: (Private) -> Public
     ) throws(StoreError) -> Half<Private, Public> {
-        let forVerifying: Public? = try Self.read(publicKey, "pub-key", method) { block, label in
+        let forVerifying: Public? = try Self.read(publicKey, option: "pub-key", method: method) { block, label in
             try readPublic(block, label == "CERTIFICATE")
         }
-        let forSigning: Private? = try Self.read(privateKey, "priv-key", method) { block, _ in try readPrivate(block) }
+        let forSigning: Private? = try Self.read(privateKey, option: "priv-key", method: method) { block, _ in
+            try readPrivate(block)
+        }
         guard let forSigning else {
             guard let forVerifying else { throw Self.refusal("\(method.rawValue) takes a pub-key or a priv-key") }
             return .verifying(forVerifying)
@@ -113,8 +136,8 @@ extension SignedTokens {
     /// Reads the first block of PEM.
     private static func read<Key>(
         _ text: String?,
-        _ option: String,
-        _ method: Method,
+        option: String,
+        method: Method,
         _ body: (_ block: String, _ label: String) throws -> Key
     ) throws(StoreError) -> Key? {
         guard let text else { return nil }

@@ -117,7 +117,7 @@ extension StoreMember {
     /// Reads something for who makes a call, by users and roles that are the same before and after it.
     func reading<Value>(
         _ context: @autoclosure () -> RPCContext,
-        _ check: (AuthBook, AuthStamp?) throws(AuthRefusal) -> Void,
+        check: (AuthBook, AuthStamp?) throws(AuthRefusal) -> Void,
         _ body: () throws -> Value
     ) throws -> Value {
         guard self.auth.isEnabled else { return try body() }

@@ -50,7 +50,11 @@ extension EtcdStore: KeyValueStore {
         guard let expectedModRevision else {
             return .stored(revision: try await self.write(Etcd.KVService.put, put).header.revision)
         }
-        let response = try await self.change(key, expectedModRevision, Etcd.RequestOp { $0.requestPut = put })
+        let response = try await self.change(
+            key,
+            expectedModRevision: expectedModRevision,
+            operation: Etcd.RequestOp { $0.requestPut = put }
+        )
         let revision = response.header.revision
         if response.succeeded { return .stored(revision: revision) }
         return .conflict(current: Self.current(in: response), revision: revision)
@@ -65,7 +69,7 @@ extension EtcdStore: KeyValueStore {
         let revision: Int64
         if let expectedModRevision {
             let operation = Etcd.RequestOp { $0.requestDeleteRange = delete }
-            let answer = try await self.change(key, expectedModRevision, operation)
+            let answer = try await self.change(key, expectedModRevision: expectedModRevision, operation: operation)
             revision = answer.header.revision
             guard answer.succeeded else {
                 return Self.current(in: answer).map { .conflict(current: $0, revision: revision) }
@@ -127,8 +131,8 @@ extension EtcdStore: KeyValueStore {
 
     private func change(
         _ key: [UInt8],
-        _ expectedModRevision: Int64,
-        _ operation: Etcd.RequestOp
+        expectedModRevision: Int64,
+        operation: Etcd.RequestOp
     ) async throws -> Etcd.TxnResponse {
         let request = Etcd.TxnRequest { request in
             request.compare = [

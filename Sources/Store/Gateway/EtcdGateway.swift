@@ -14,7 +14,7 @@ struct EtcdGateway: Sendable {
     let bodyBytesMax: Int
 
     /// Answers a request whose path has a route.
-    func answer(_ request: HTTPServerRequest, _ route: GatewayRoute, _ response: HTTPResponseWriter) async throws {
+    func answer(_ request: HTTPServerRequest, route: GatewayRoute, to response: HTTPResponseWriter) async throws {
         guard request.head.method == "POST" else {
             return try await self.respond(response, PlainResponse.refusal(405, "Method Not Allowed\n"))
         }
@@ -30,8 +30,9 @@ struct EtcdGateway: Sendable {
             peer: request.peer
         )
         switch route.kind {
-        case .unary: try await self.answer(context, requests, route, response)
-        case .serverStream, .bidirectional: try await self.stream(context, requests, route, response)
+        case .unary: try await self.answer(context, requests: requests, route: route, to: response)
+        case .serverStream, .bidirectional:
+            try await self.stream(context, requests: requests, route: route, response: response)
         }
     }
 
@@ -54,15 +55,15 @@ struct EtcdGateway: Sendable {
 
     private func answer(
         _ context: RPCContext,
-        _ requests: [[UInt8]],
-        _ route: GatewayRoute,
-        _ response: HTTPResponseWriter
+        requests: [[UInt8]],
+        route: GatewayRoute,
+        to response: HTTPResponseWriter
     ) async throws {
         let answer = Answer()
         do {
             try await self.router.call(context, requests) { await answer.set($0) }
             let text = try Self.json(await answer.bytes, route).text
-            try await self.respond(response, PlainResponse(200, Self.type, text))
+            try await self.respond(response, PlainResponse(status: 200, type: Self.type, body: text))
         } catch {
             try await self.refuse(response, error)
         }
@@ -70,11 +71,14 @@ struct EtcdGateway: Sendable {
 
     private func stream(
         _ context: RPCContext,
-        _ requests: [[UInt8]],
-        _ route: GatewayRoute,
-        _ response: HTTPResponseWriter
+        requests: [[UInt8]],
+        route: GatewayRoute,
+        response: HTTPResponseWriter
     ) async throws {
-        let start = StreamStart(response: response, headers: PlainResponse(200, Self.type, "").headers)
+        let start = StreamStart(
+            response: response,
+            headers: PlainResponse(status: 200, type: Self.type, body: "").headers
+        )
         do {
             try await self.router.call(context, requests) { bytes in
                 try await start.begin()
@@ -104,7 +108,10 @@ struct EtcdGateway: Sendable {
             ("message", .string(status.message)),
         ])
         let text = JSONValue.object(body).text
-        try await self.respond(response, PlainResponse(status.code.gatewayStatus.code, Self.type, text))
+        try await self.respond(
+            response,
+            PlainResponse(status: status.code.gatewayStatus.code, type: Self.type, body: text)
+        )
     }
 
     private static func streamError(_ status: GRPCStatus) -> JSONValue {

@@ -28,10 +28,10 @@ enum GatewayDecoding {
             if field.label == .repeated {
                 guard let elements = json.array else { throw Self.mismatch(json, "[]json.RawMessage") }
                 var values: [Value] = []
-                for element in elements { values.append(try Self.value(element, field, schema)) }
+                for element in elements { values.append(try Self.value(element, field: field, schema: schema)) }
                 message[field.number] = .list(values)
             } else {
-                message[field.number] = try Self.value(json, field, schema)
+                message[field.number] = try Self.value(json, field: field, schema: schema)
             }
         }
         return message
@@ -39,8 +39,8 @@ enum GatewayDecoding {
 
     private static func value(
         _ json: JSONValue,
-        _ field: FieldSchema,
-        _ schema: MessageSchema
+        field: FieldSchema,
+        schema: MessageSchema
     ) throws(JSONError) -> Value {
         switch field.kind {
         case .bool:

@@ -9,12 +9,12 @@ enum GatewayEncoding {
         var object = JSONObject()
         for entry in message.setFields {
             guard let field = message.schema.field(number: Int(entry.number)) else { continue }
-            object[field.name] = Self.json(entry.value, field, message.schema)
+            object[field.name] = Self.json(entry.value, field: field, schema: message.schema)
         }
         return .object(object)
     }
 
-    private static func json(_ value: Value, _ field: FieldSchema, _ schema: MessageSchema) -> JSONValue {
+    private static func json(_ value: Value, field: FieldSchema, schema: MessageSchema) -> JSONValue {
         switch (value, field.kind) {
         case (.bool(let value), _): .bool(value)
         case (.int(let value), .enumeration):
@@ -27,9 +27,15 @@ enum GatewayEncoding {
         case (.string(let value), _): .string(value)
         case (.bytes(let value), _): .string(Base64.encode(value))
         case (.message(let value), _): Self.json(value)
-        case (.list(let values), _): .array(values.map { Self.json($0, field, schema) })
+        case (.list(let values), _): .array(values.map { Self.json($0, field: field, schema: schema) })
         case (.map(let values), _):
-            .object(JSONObject(values.sorted { $0.key < $1.key }.map { ($0.key, Self.json($0.value, field, schema)) }))
+            .object(
+                JSONObject(
+                    values.sorted { $0.key < $1.key }.map {
+                        ($0.key, Self.json($0.value, field: field, schema: schema))
+                    }
+                )
+            )
         }
     }
 }

@@ -57,7 +57,7 @@ extension StoreMember {
     /// Does what only the leader can do: here, if this member leads, else by asking the leader.
     func asLeader<Request, Response>(
         _ method: RPCMethod<Request, Response>,
-        _ request: Request,
+        request: Request,
         _ body: () async throws -> Response
     ) async throws -> Response {
         let status = self.status.now

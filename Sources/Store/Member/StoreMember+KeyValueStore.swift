@@ -56,7 +56,7 @@ extension StoreMember: KeyValueStore {
             let result = try await self.proposeOperation(.put(put))
             return .stored(revision: result.revision)
         }
-        let result = try await self.change(key, expectedModRevision, .put(put))
+        let result = try await self.change(key, expectedModRevision: expectedModRevision, operation: .put(put))
         switch result {
         case .changed(_, let revision): return .stored(revision: revision)
         case .unchanged(let current, let revision): return .conflict(current: current, revision: revision)
@@ -71,7 +71,7 @@ extension StoreMember: KeyValueStore {
             guard let previous = Self.deleted(key, by: result) else { return .absent(revision: result.revision) }
             return .deleted(previous: previous, revision: result.revision)
         }
-        switch try await self.change(key, expectedModRevision, .delete(delete)) {
+        switch try await self.change(key, expectedModRevision: expectedModRevision, operation: .delete(delete)) {
         case .changed(let previous?, let revision): return .deleted(previous: previous, revision: revision)
         case .changed(nil, let revision), .unchanged(nil, let revision): return .absent(revision: revision)
         case .unchanged(let current?, let revision): return .conflict(current: current, revision: revision)
@@ -107,7 +107,7 @@ extension StoreMember: KeyValueStore {
 
     package func keepLeaseAlive(_ id: Int64) async throws -> StoreLease {
         let renewal = StorePeer.LeaseRenewal { $0.id = id }
-        let remainder = try await self.asLeader(StorePeer.PeerService.renewLease, renewal) {
+        let remainder = try await self.asLeader(StorePeer.PeerService.renewLease, request: renewal) {
             let seconds = try await self.renewLease(id)
             return StorePeer.LeaseRemainder { $0.ttl = seconds }
         }
@@ -174,8 +174,8 @@ extension StoreMember: KeyValueStore {
 
     private func change(
         _ key: [UInt8],
-        _ expectedModRevision: Int64,
-        _ operation: Operation
+        expectedModRevision: Int64,
+        operation: Operation
     ) async throws -> ChangeResult {
         let range = KeyRange(key: key)
         let transaction = Transaction(

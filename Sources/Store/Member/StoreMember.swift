@@ -43,7 +43,7 @@ package final class StoreMember: Sendable {
         logger: Logger
     ) async throws -> StoreMember {
         let findings = try await Self.findings(configuration, logger)
-        let member = try await Self.openOnceThereIsRoom(configuration, findings, logger)
+        let member = try await Self.openOnceThereIsRoom(configuration, findings: findings, logger: logger)
         // Others are heard only once the peers' port is served, so a member of several can not wait for them here.
         if configuration.cluster == nil { try await member.waitUntilLeading() }
         return member
@@ -51,8 +51,8 @@ package final class StoreMember: Sendable {
 
     private static func openOnceThereIsRoom(
         _ configuration: StoreMemberConfiguration,
-        _ findings: ClusterDirectory.Findings?,
-        _ logger: Logger
+        findings: ClusterDirectory.Findings?,
+        logger: Logger
     ) async throws -> StoreMember {
         var isWaiting = false
         while true {

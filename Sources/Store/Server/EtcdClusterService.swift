@@ -9,20 +9,22 @@ struct EtcdClusterService: Sendable {
     func register(on router: GRPCRouter) {
         router.register(Etcd.ClusterService.memberList) { request, _ in try await self.list(request) }
         router.register(Etcd.ClusterService.memberAdd) { request, _ in
-            try await self.member.asLeader(StorePeer.PeerService.addMember, request) { try await self.add(request) }
+            try await self.member.asLeader(StorePeer.PeerService.addMember, request: request) {
+                try await self.add(request)
+            }
         }
         router.register(Etcd.ClusterService.memberRemove) { request, _ in
-            try await self.member.asLeader(StorePeer.PeerService.removeMember, request) {
+            try await self.member.asLeader(StorePeer.PeerService.removeMember, request: request) {
                 try await self.remove(request)
             }
         }
         router.register(Etcd.ClusterService.memberUpdate) { request, _ in
-            try await self.member.asLeader(StorePeer.PeerService.updateMember, request) {
+            try await self.member.asLeader(StorePeer.PeerService.updateMember, request: request) {
                 try await self.update(request)
             }
         }
         router.register(Etcd.ClusterService.memberPromote) { request, _ in
-            try await self.member.asLeader(StorePeer.PeerService.promoteMember, request) {
+            try await self.member.asLeader(StorePeer.PeerService.promoteMember, request: request) {
                 try await self.promote(request)
             }
         }

@@ -83,7 +83,7 @@ struct EtcdKVService: Sendable {
         guard self.member.auth.isEnabled else {
             return try self.member.propose(command) { self.finish(call, $0) }
         }
-        try self.identified(call) { try self.propose(command, call, AuthAttempts()) }
+        try self.identified(call) { try self.propose(command, call: call, attempts: AuthAttempts()) }
     }
 
     private func finish(_ call: GRPCDirectCall, _ answer: Result<CommandResult, StoreError>) {
@@ -111,13 +111,13 @@ struct EtcdKVService: Sendable {
     }
 
     /// Proposes a command on behalf of who calls, again if users changed meanwhile.
-    private func propose(_ command: Command, _ call: GRPCDirectCall, _ attempts: AuthAttempts) throws {
+    private func propose(_ command: Command, call: GRPCDirectCall, attempts: AuthAttempts) throws {
         try self.member.propose(try self.member.authorizing(command, call.context)) { answer in
             guard case .failure(let error) = answer else { return self.finish(call, answer) }
             do {
                 var attempts = attempts
                 try attempts.retry(after: error)
-                try self.propose(command, call, attempts)
+                try self.propose(command, call: call, attempts: attempts)
             } catch {
                 call.fail(error)
             }

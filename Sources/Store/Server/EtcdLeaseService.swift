@@ -18,7 +18,7 @@ struct EtcdLeaseService: Sendable {
             return Etcd.LeaseRevokeResponse { $0.header = self.member.header() }
         }
         router.register(Etcd.LeaseService.leaseTimeToLive) { request, context in
-            let answer = try await self.member.asLeader(StorePeer.PeerService.timeToLive, request) {
+            let answer = try await self.member.asLeader(StorePeer.PeerService.timeToLive, request: request) {
                 try await self.timeToLive(request)
             }
             try await self.requireReading(answer.keys, context)
@@ -64,7 +64,7 @@ struct EtcdLeaseService: Sendable {
         _ request: Etcd.LeaseKeepAliveRequest
     ) async throws -> Etcd.LeaseKeepAliveResponse {
         let renewal = StorePeer.LeaseRenewal { $0.id = request.id }
-        let remainder = try await self.member.asLeader(StorePeer.PeerService.renewLease, renewal) {
+        let remainder = try await self.member.asLeader(StorePeer.PeerService.renewLease, request: renewal) {
             let seconds = try await self.member.renewLease(request.id)
             return StorePeer.LeaseRemainder { $0.ttl = seconds }
         }

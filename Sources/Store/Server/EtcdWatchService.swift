@@ -13,14 +13,16 @@ struct EtcdWatchService: Sendable {
     func register(on router: GRPCRouter) {
         let requirement = LeaderRequirement(presence: self.member.status.leaderPresence)
         router.registerBidirectional(Etcd.WatchService.watch) { requests, context, responses in
-            try await requirement.run(context) { try await self.serve(requests, context, responses) }
+            try await requirement.run(context) {
+                try await self.serve(requests, context: context, responses: responses)
+            }
         }
     }
 
     private func serve(
         _ requests: RPCReader<Etcd.WatchRequest>,
-        _ context: RPCContext,
-        _ responses: RPCWriter<Etcd.WatchResponse>
+        context: RPCContext,
+        responses: RPCWriter<Etcd.WatchResponse>
     ) async throws {
         let streams = self.member.status.metrics
         streams.watchStreams.add(1, ordering: .relaxed)

@@ -68,7 +68,7 @@ final class EtcdWatchStream: Sendable {
         }
         let options = EtcdWatchOptions(request)
         if options.wantsProgress { self.state.withLock { _ = $0.subscribed.insert(id) } }
-        return { try await self.run(id, watch, options) }
+        return { try await self.run(id, watch: watch, options: options) }
     }
 
     /// Ends a watch; one that is not there is none of our business.
@@ -140,12 +140,12 @@ final class EtcdWatchStream: Sendable {
         }
     }
 
-    private func run(_ id: Int64, _ watch: HubWatch, _ options: EtcdWatchOptions) async throws {
+    private func run(_ id: Int64, watch: HubWatch, options: EtcdWatchOptions) async throws {
         let receiver = EtcdWatchReceiver(id: id, options: options, member: self.member, responses: self.responses)
         do {
             while let (changes, revision) = try await watch.next(receiver: receiver) {
                 let events = changes.filter(options.admits)
-                if !events.isEmpty { try await self.deliver(events, id, revision, options) }
+                if !events.isEmpty { try await self.deliver(events, id: id, revision: revision, options: options) }
                 if changes.isEmpty { try await self.report(id, revision) }
             }
             self.remove(id)
@@ -176,9 +176,9 @@ final class EtcdWatchStream: Sendable {
 
     private func deliver(
         _ events: [ChangeEvent],
-        _ id: Int64,
-        _ revision: Int64,
-        _ options: EtcdWatchOptions
+        id: Int64,
+        revision: Int64,
+        options: EtcdWatchOptions
     ) async throws {
         guard options.mayFragment else {
             let header = self.member.encodedHeader(revision: revision)

@@ -9,7 +9,7 @@ struct PlainResponse: Sendable {
     var body: String
     var others: HTTPHeaders = [:]
 
-    init(_ status: Int, _ type: String, _ body: String) {
+    init(status: Int, type: String, body: String) {
         self.status = status
         self.type = type
         self.body = body
@@ -23,7 +23,7 @@ struct PlainResponse: Sendable {
     }
 
     static func refusal(_ status: Int, _ text: String) -> PlainResponse {
-        var response = PlainResponse(status, Self.text, text)
+        var response = PlainResponse(status: status, type: Self.text, body: text)
         response.others.append("x-content-type-options", "nosniff")
         return response
     }

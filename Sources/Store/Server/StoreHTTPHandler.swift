@@ -23,7 +23,7 @@ struct StoreHTTPHandler: HTTPHandler {
         }
         do {
             if let route = GatewayRoute.of(HTTPTarget(request.head.path).path), request.head.method != "OPTIONS" {
-                return try await self.gateway.answer(request, route, response)
+                return try await self.gateway.answer(request, route: route, to: response)
             }
             let answer = await self.answer(request.head)
             let body = ByteBuffer(string: answer.body)
@@ -36,7 +36,7 @@ struct StoreHTTPHandler: HTTPHandler {
 
     private func answer(_ request: HTTPRequestHead) async -> PlainResponse {
         // What a browser asks before it asks.
-        if request.method == "OPTIONS" { return PlainResponse(200, "", "") }
+        if request.method == "OPTIONS" { return PlainResponse(status: 200, type: "", body: "") }
         let target = HTTPTarget(request.path)
         switch target.path {
         case "/health", "/version", "/livez", "/readyz":
@@ -44,9 +44,9 @@ struct StoreHTTPHandler: HTTPHandler {
         case "/metrics":
             do {
                 let text = try self.member.metrics(calls: self.router.counts)
-                return PlainResponse(200, "text/plain; version=0.0.4; charset=utf-8", text)
+                return PlainResponse(status: 200, type: "text/plain; version=0.0.4; charset=utf-8", body: text)
             } catch {
-                return PlainResponse(503, PlainResponse.text, "\(error)\n")
+                return PlainResponse(status: 503, type: PlainResponse.text, body: "\(error)\n")
             }
         default:
             return .refusal(404, target.path.hasPrefix("/v3") ? "Not Found\n" : "404 page not found\n")
@@ -63,18 +63,22 @@ struct StoreHTTPHandler: HTTPHandler {
                 isSerializable: target.values("serializable") == ["true"]
             )
             let text = #"{"health":"\#(reason == nil)","reason":"\#(reason ?? "")"}"#
-            return PlainResponse(reason == nil ? 200 : 503, json, text)
+            return PlainResponse(status: reason == nil ? 200 : 503, type: json, body: text)
         case "/version":
             let (version, cluster) = (EtcdMaintenanceService.version, EtcdMaintenanceService.clusterVersion)
-            return PlainResponse(200, json, #"{"etcdserver":"\#(version)","etcdcluster":"\#(cluster)"}"#)
+            return PlainResponse(
+                status: 200,
+                type: json,
+                body: #"{"etcdserver":"\#(version)","etcdcluster":"\#(cluster)"}"#
+            )
         default:
             let checks: [StoreHealth.Check] = target.path == "/livez" ? [.serializableRead] : StoreHealth.Check.allCases
             let report = await health.report(checks, excluding: target.values("exclude"))
-            guard report.isGood else { return PlainResponse(503, PlainResponse.text, report.text) }
+            guard report.isGood else { return PlainResponse(status: 503, type: PlainResponse.text, body: report.text) }
             return PlainResponse(
-                200,
-                PlainResponse.text,
-                target.values("verbose").isEmpty ? "ok\n" : report.text + "ok\n"
+                status: 200,
+                type: PlainResponse.text,
+                body: target.values("verbose").isEmpty ? "ok\n" : report.text + "ok\n"
             )
         }
     }

@@ -107,7 +107,7 @@ package final class StoreServer: Sendable {
                     group.addPart("peers' server") { try await peers.run() }
                     group.addPart("lines to peers") { await member.runPeers() }
                 }
-                group.addPart("clients' server") { try await Self.serve(configuration, member, logger) }
+                group.addPart("clients' server") { try await Self.serve(configuration, member: member, logger: logger) }
                 group.addPart("member") { try await member.waitForEnd() }
                 try await group.next()
             }
@@ -118,7 +118,7 @@ package final class StoreServer: Sendable {
     }
 
     /// Serves clients from when the cluster knows where they reach this member, as etcd does.
-    private static func serve(_ configuration: Configuration, _ member: StoreMember, _ logger: Logger) async throws {
+    private static func serve(_ configuration: Configuration, member: StoreMember, logger: Logger) async throws {
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
         let server = try StoreServer(configuration, member: member, logger: logger)
         let addresses = try await server.bind()

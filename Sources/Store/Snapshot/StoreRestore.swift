@@ -48,7 +48,7 @@ package struct StoreRestore: Sendable {
             let database = try self.openDatabase()
             let summary = try database?.summary()
             let staged = try StagedDirectory(for: self.dataDirectory)
-            let restored = try self.restore(database, summary, in: staged.path, findings)
+            let restored = try self.restore(database, summary: summary, in: staged.path, findings: findings)
             let disk = try PosixDisk(path: staged.path)
             try findings.identity.store(in: disk)
             try WriteAheadLog.begin(
@@ -75,12 +75,12 @@ package struct StoreRestore: Sendable {
 
     private func restore(
         _ database: EtcdDatabase?,
-        _ summary: EtcdDatabase.Summary?,
+        summary: EtcdDatabase.Summary?,
         in directory: String,
-        _ findings: ClusterDirectory.Findings
+        findings: ClusterDirectory.Findings
     ) throws -> Summary {
         guard let database, let summary else { return try self.takeOver(in: directory, findings) }
-        return try self.fill(directory, from: database, summary, findings)
+        return try self.fill(directory, from: database, summary: summary, findings: findings)
     }
 
     /// Makes the state from that of a member which does not run.
@@ -131,8 +131,8 @@ package struct StoreRestore: Sendable {
     private func fill(
         _ directory: String,
         from database: EtcdDatabase,
-        _ summary: EtcdDatabase.Summary,
-        _ findings: ClusterDirectory.Findings
+        summary: EtcdDatabase.Summary,
+        findings: ClusterDirectory.Findings
     ) throws -> Summary {
         let state = try StateFile(disk: PosixDisk(path: "\(directory)/state"))
         let load = try EtcdLoad(database, summary, into: state, dropsAuthentication: self.dropsAuthentication)

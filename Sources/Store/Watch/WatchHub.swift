@@ -77,7 +77,7 @@ final class WatchHub: Sendable {
                 guard let revision = events.first?.current.modRevision else { continue }
                 state.window.append(events, revision: revision)
             }
-            return Self.concerned(changes, before, &state)
+            return Self.concerned(changes, before: before, state: &state)
         }
         Self.resume(woken)
         return errand
@@ -113,8 +113,8 @@ final class WatchHub: Sendable {
     /// Finds whom changes concern: who is to be woken, and who is to be told.
     private static func concerned(
         _ changes: [[ChangeEvent]],
-        _ before: Int64,
-        _ state: inout State
+        before: Int64,
+        state: inout State
     ) -> ([Woken], WatchErrand) {
         var groups: [KeyRange: (events: [ChangeEvent], watchers: [UInt64])] = [:]
         var order: [KeyRange] = []

@@ -172,7 +172,7 @@ package struct SPDYSession: ~Copyable {
             self.pending.moveReaderIndex(to: start)
             return false
         }
-        try self.receive(kind, head.flags, &body, &events)
+        try self.receive(kind, flags: head.flags, body: &body, into: &events)
         return true
     }
 
@@ -202,12 +202,12 @@ package struct SPDYSession: ~Copyable {
 
     private mutating func receive(
         _ kind: SPDYFrame.Kind,
-        _ flags: UInt8,
-        _ body: inout ByteBuffer,
-        _ events: inout [SPDYEvent]
+        flags: UInt8,
+        body: inout ByteBuffer,
+        into events: inout [SPDYEvent]
     ) throws(SPDYError) {
         switch kind {
-        case .synStream: try self.receiveOpening(flags, &body, &events)
+        case .synStream: try self.receiveOpening(flags, body: &body, into: &events)
         case .synReply:
             let id = try Self.integer(&body) & 0x7fff_ffff
             let headers = try self.decompressor.decompress(body)
@@ -239,8 +239,8 @@ package struct SPDYSession: ~Copyable {
 
     private mutating func receiveOpening(
         _ flags: UInt8,
-        _ body: inout ByteBuffer,
-        _ events: inout [SPDYEvent]
+        body: inout ByteBuffer,
+        into events: inout [SPDYEvent]
     ) throws(SPDYError) {
         let id = try Self.integer(&body) & 0x7fff_ffff
         _ = try Self.integer(&body)

@@ -120,7 +120,7 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
             var work = exchange.takeWork()
             if case .request(let head)? = work.parts.first {
                 work.parts.removeFirst()
-                self.begin(exchange, head, work.parts, context)
+                self.begin(exchange, head: head, rest: work.parts, context: context)
             } else if !exchange.isStarted {
                 // Given up before it began.
                 self.connection.release()
@@ -140,9 +140,9 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
 
     private func begin(
         _ exchange: Exchange,
-        _ head: HTTPRequestHead,
-        _ rest: ArraySlice<OutboundPart>,
-        _ context: ChannelHandlerContext
+        head: HTTPRequestHead,
+        rest: ArraySlice<OutboundPart>,
+        context: ChannelHandlerContext
     ) {
         self.current = Current(exchange: exchange)
         self.current?.isRepeatable = self.isReused && ["GET", "HEAD", "OPTIONS"].contains(head.method)

@@ -28,9 +28,9 @@ package struct FileServer: Sendable {
             let root = try Descriptor(path: self.directory, [.directory])
             file = try Descriptor(inRoot: root, path: path.isEmpty ? "." : path, [.nonblocking])
         } catch {
-            return try await Self.refuse(404, "404 page not found", response)
+            return try await Self.refuse(404, text: "404 page not found", to: response)
         }
-        guard let place = file.path else { return try await Self.refuse(404, "404 page not found", response) }
+        guard let place = file.path else { return try await Self.refuse(404, text: "404 page not found", to: response) }
         switch Files.kind(of: place) {
         case .file: try await Self.send(file, named: place, response)
         case .directory:
@@ -45,12 +45,12 @@ package struct FileServer: Sendable {
                 return try await Self.send(index, named: "index.html", response)
             }
             try await Self.list(place, response)
-        default: try await Self.refuse(404, "404 page not found", response)
+        default: try await Self.refuse(404, text: "404 page not found", to: response)
         }
     }
 
     /// Answers with an error as Go's servers word it.
-    package static func refuse(_ status: Int, _ text: String, _ response: HTTPResponseWriter) async throws {
+    package static func refuse(_ status: Int, text: String, to response: HTTPResponseWriter) async throws {
         try await response.respond(
             status: status,
             headers: ["content-type": "text/plain; charset=utf-8", "x-content-type-options": "nosniff"],

@@ -253,7 +253,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             let isWhole = work.parts.contains { if case .end = $0 { true } else { false } }
             while let part = work.parts.popFirst() {
                 if case .response(let head) = part, head.status == 101 {
-                    return self.upgrade(head, current, context, held: work.parts)
+                    return self.upgrade(head, current: current, context: context, held: work.parts)
                 }
                 self.send(part, context, rest: isWhole ? work.parts : nil)
             }
@@ -381,8 +381,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     /// Sends 101, takes the HTTP codecs out of the pipeline and carries bytes from there on.
     private func upgrade(
         _ head: HTTPResponseHead,
-        _ current: Current,
-        _ context: ChannelHandlerContext,
+        current: Current,
+        context: ChannelHandlerContext,
         held: ArraySlice<OutboundPart>
     ) {
         // Without having been asked, or before the request's end, there is nothing to switch.

@@ -48,7 +48,7 @@ package final class SPDYConnection: Sendable {
         let result = self.state.withLock { state -> Result<SPDYStream, any Error> in
             guard !state.isOver else { return .failure(TransportError(.connectionLost, "open a stream")) }
             return Result {
-                let stream = SPDYStream(try state.session.open(headers), headers, self)
+                let stream = SPDYStream(id: try state.session.open(headers), headers: headers, connection: self)
                 state.streams[stream.id] = stream
                 self.queue(&state)
                 return stream
@@ -131,7 +131,7 @@ package final class SPDYConnection: Sendable {
     private func handle(_ event: SPDYEvent) async {
         switch event {
         case .opened(let id, let headers, let ends):
-            let stream = SPDYStream(id, headers, self)
+            let stream = SPDYStream(id: id, headers: headers, connection: self)
             self.state.withLock { state in
                 state.streams[id] = stream
                 state.session.reply(id)

@@ -11,7 +11,7 @@ package final class SPDYStream: Sendable {
     package let input = BytePipe()
     private let connection: SPDYConnection
 
-    init(_ id: UInt32, _ headers: SPDYHeaders, _ connection: SPDYConnection) {
+    init(id: UInt32, headers: SPDYHeaders, connection: SPDYConnection) {
         self.id = id
         self.headers = headers
         self.connection = connection

@@ -43,18 +43,20 @@ package enum UpgradeProxy {
         let head = HTTPRequestHead(method: method, path: path, headers: headers)
         guard upgrade != nil || Self.hasBody(request) else {
             let answer = try await client.execute(head)
-            try await Self.answer(answer, response, edit, filter)
+            try await Self.answer(answer, to: response, edit: edit, filter: filter)
             return answer.status
         }
         let exchange = try await client.open(head)
-        guard upgrade == nil else { return try await Self.upgrade(exchange, request, response, edit, filter) }
+        guard upgrade == nil else {
+            return try await Self.upgrade(exchange, request: request, response: response, edit: edit, filter: filter)
+        }
         return try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 while let bytes = try await request.body.next() { try await exchange.body.write(bytes) }
                 try await exchange.body.finish()
             }
             let answer = try await exchange.response()
-            try await Self.answer(answer, response, edit, filter)
+            try await Self.answer(answer, to: response, edit: edit, filter: filter)
             group.cancelAll()
             return answer.status
         }
@@ -76,14 +78,14 @@ package enum UpgradeProxy {
 
     private static func upgrade(
         _ exchange: HTTPClientExchange,
-        _ request: HTTPServerRequest,
-        _ response: HTTPResponseWriter,
-        _ edit: Editor,
-        _ filter: FilterChoice
+        request: HTTPServerRequest,
+        response: HTTPResponseWriter,
+        edit: Editor,
+        filter: FilterChoice
     ) async throws -> Int {
         let answer = try await exchange.response()
         guard answer.status == 101 else {
-            try await Self.answer(answer, response, edit, filter)
+            try await Self.answer(answer, to: response, edit: edit, filter: filter)
             return answer.status
         }
         try await response.sendHead(status: 101, headers: answer.headers)
@@ -93,9 +95,9 @@ package enum UpgradeProxy {
 
     private static func answer(
         _ answer: HTTPClientResponse,
-        _ response: HTTPResponseWriter,
-        _ edit: Editor,
-        _ choose: FilterChoice
+        to response: HTTPResponseWriter,
+        edit: Editor,
+        filter choose: FilterChoice
     ) async throws {
         var head = HTTPResponseHead(status: answer.status)
         for (name, value) in answer.headers where !Self.dropped.contains(name) { head.headers.append(name, value) }

@@ -55,7 +55,7 @@ struct CustomKindTests {
         let object = try kind.read(try JSONParser.parse(sent), unknownFields: &unknown).jsonValue
         #expect(unknown == ["spec.pod.metadata.color"])
         #expect(object["spec"]?["pod"] == ["apiVersion": "v1", "metadata": ["name": "p"], "spec": ["a": 1]])
-        let errors = EmbeddedObjects.errors(object, kind.schema, SchemaPlace())
+        let errors = EmbeddedObjects.errors(in: object, schema: kind.schema, at: SchemaPlace())
         #expect(errors.map(\.description) == ["spec.pod.kind: Required value: must not be empty"])
     }
 

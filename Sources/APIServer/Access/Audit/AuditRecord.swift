@@ -16,7 +16,7 @@ final class AuditRecord: Sendable {
     private let peer: PeerIdentity
     private let state = Mutex(State())
 
-    init(_ request: ServerRequest, _ peer: PeerIdentity, _ verdict: AuditPolicy.Verdict) {
+    init(request: ServerRequest, peer: PeerIdentity, verdict: AuditPolicy.Verdict) {
         self.request = request
         self.peer = peer
         self.verdict = verdict

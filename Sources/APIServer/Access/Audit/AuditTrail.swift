@@ -11,30 +11,34 @@ struct AuditTrail: Sendable {
     func begin(_ request: ServerRequest, _ peer: PeerIdentity) -> AuditRecord? {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return nil }
-        let record = AuditRecord(request, peer, verdict)
-        self.write(record, .requestReceived, nil)
+        let record = AuditRecord(request: request, peer: peer, verdict: verdict)
+        self.write(record, stage: .requestReceived, response: nil)
         return record
     }
 
     /// The head of an answer that goes on for long is out.
     func started(_ record: AuditRecord, _ response: ServerResponse) {
-        self.write(record, .responseStarted, response)
+        self.write(record, stage: .responseStarted, response: response)
     }
 
     /// The answer is complete, or broken off.
     func complete(_ record: AuditRecord, _ response: ServerResponse) {
         guard record.complete() else { return }
-        self.write(record, .responseComplete, response)
+        self.write(record, stage: .responseComplete, response: response)
     }
 
     /// A request whose sender nobody knows.
-    func refuse(_ request: ServerRequest, _ peer: PeerIdentity, _ response: ServerResponse) {
+    func refuse(_ request: ServerRequest, peer: PeerIdentity, response: ServerResponse) {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return }
-        self.write(AuditRecord(request, peer, verdict), .responseStarted, response)
+        self.write(
+            AuditRecord(request: request, peer: peer, verdict: verdict),
+            stage: .responseStarted,
+            response: response
+        )
     }
 
-    private func write(_ record: AuditRecord, _ stage: AuditStage, _ response: ServerResponse?) {
+    private func write(_ record: AuditRecord, stage: AuditStage, response: ServerResponse?) {
         guard !record.verdict.omittedStages.contains(stage) else { return }
         self.log.write(record.line(stage, response, now: self.clock.now()))
     }

@@ -17,11 +17,11 @@ struct AccountTokens: TokenVerifier {
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
         guard let issuer = TokenText.issuer(of: token) else { return nil }
-        if self.issuers.contains(issuer) { return try await self.bound(token, issuer, audiences) }
+        if self.issuers.contains(issuer) { return try await self.bound(token, issuer: issuer, audiences: audiences) }
         return issuer == Self.legacyIssuer ? try await self.legacy(token, audiences) : nil
     }
 
-    private func bound(_ token: String, _ issuer: String, _ audiences: [String]) async throws -> Authentication {
+    private func bound(_ token: String, issuer: String, audiences: [String]) async throws -> Authentication {
         let claims: ServiceAccountClaims
         do {
             claims = try await self.key.verify(
@@ -34,17 +34,19 @@ struct AccountTokens: TokenVerifier {
             throw StatusError.unauthorized()
         }
         let account = claims.serviceAccount
-        try await self.require(CoreV1.ServiceAccount.self, claims.namespace, account)
+        try await self.require(CoreV1.ServiceAccount.self, namespace: claims.namespace, reference: account)
         var user = User(name: claims.username, uid: account.uid, groups: claims.groups)
-        if let secret = claims.secret { try await self.require(CoreV1.Secret.self, claims.namespace, secret) }
+        if let secret = claims.secret {
+            try await self.require(CoreV1.Secret.self, namespace: claims.namespace, reference: secret)
+        }
         if let pod = claims.pod {
-            try await self.require(CoreV1.Pod.self, claims.namespace, pod)
+            try await self.require(CoreV1.Pod.self, namespace: claims.namespace, reference: pod)
             user.extra[Self.extraPrefix + "pod-name"] = [pod.name]
             user.extra[Self.extraPrefix + "pod-uid"] = [pod.uid]
         }
         if let node = claims.node {
             // A pod's token says on which node the pod was; only a token that is bound to the node itself dies with it.
-            if claims.pod == nil { try await self.require(CoreV1.Node.self, "", node) }
+            if claims.pod == nil { try await self.require(CoreV1.Node.self, namespace: "", reference: node) }
             user.extra[Self.extraPrefix + "node-name"] = [node.name]
             user.extra[Self.extraPrefix + "node-uid"] = [node.uid]
         }
@@ -58,7 +60,11 @@ struct AccountTokens: TokenVerifier {
         guard !meant.isEmpty, let claims = try? await self.key.verifyLegacy(token) else {
             throw StatusError.unauthorized()
         }
-        try await self.require(CoreV1.ServiceAccount.self, claims.namespace, claims.serviceAccount)
+        try await self.require(
+            CoreV1.ServiceAccount.self,
+            namespace: claims.namespace,
+            reference: claims.serviceAccount
+        )
         let name = claims.secretName
         guard let secret = try await self.stored.find(CoreV1.Secret.self, namespace: claims.namespace, name: name),
             secret.metadata.deletionTimestamp == nil, SameText.isSame(secret.data["token"] ?? [], Array(token.utf8))
@@ -71,8 +77,8 @@ struct AccountTokens: TokenVerifier {
 
     private func require(
         _ type: (some TypedMessage).Type,
-        _ namespace: String,
-        _ reference: ServiceAccountClaims.Reference
+        namespace: String,
+        reference: ServiceAccountClaims.Reference
     ) async throws {
         let found = try await self.stored.of(type)?.find(namespace: namespace, name: reference.name)
         guard let meta = found?.objectMeta, meta.uid == reference.uid, self.isThere(meta) else {

@@ -8,10 +8,10 @@ struct OpenIDProviders: TokenVerifier {
     private let providers: Replaceable<[OpenIDTokens]>
 
     /// - Throws: when an expression of an issuer's can not be compiled.
-    init(_ issuers: [OpenIDIssuer], _ servers: RemoteServers, _ clock: any WallClock) throws {
+    init(issuers: [OpenIDIssuer], servers: RemoteServers, clock: any WallClock) throws {
         self.servers = servers
         self.clock = clock
-        self.providers = Replaceable(try issuers.map { try OpenIDTokens($0, servers, clock) })
+        self.providers = Replaceable(try issuers.map { try OpenIDTokens(issuer: $0, servers: servers, clock: clock) })
     }
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
@@ -31,7 +31,7 @@ struct OpenIDProviders: TokenVerifier {
             if let known = old.first(where: { $0.issuer == issuer }) {
                 new.append(known)
             } else {
-                let provider = try OpenIDTokens(issuer, self.servers, self.clock)
+                let provider = try OpenIDTokens(issuer: issuer, servers: self.servers, clock: self.clock)
                 try await provider.prepare()
                 new.append(provider)
             }

@@ -28,7 +28,7 @@ final class OpenIDTokens: TokenVerifier {
     private let fetching = SharedCall<OpenIDKeys>()
 
     /// - Throws: when an expression of the issuer's can not be compiled.
-    init(_ issuer: OpenIDIssuer, _ servers: RemoteServers, _ clock: any WallClock) throws {
+    init(issuer: OpenIDIssuer, servers: RemoteServers, clock: any WallClock) throws {
         self.issuer = issuer
         self.programs = try ClaimPrograms(issuer.mapping)
         self.servers = servers

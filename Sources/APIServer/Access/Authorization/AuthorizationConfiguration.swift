@@ -42,7 +42,9 @@ package struct AuthorizationConfiguration: Sendable {
                 throw ConfigurationError(description: detail)
             }
             modes.append(type)
-            if type == "Webhook" { webhooks.append(try Self.webhook(name, entry.child("webhook"), readFile)) }
+            if type == "Webhook" {
+                webhooks.append(try Self.webhook(name, field: entry.child("webhook"), readFile: readFile))
+            }
         }
         self.modes = modes
         self.webhooks = webhooks
@@ -50,8 +52,8 @@ package struct AuthorizationConfiguration: Sendable {
 
     private static func webhook(
         _ name: String,
-        _ field: ConfigurationField,
-        _ readFile: (String) throws -> String
+        field: ConfigurationField,
+        readFile: (String) throws -> String
     ) throws -> AuthorizationWebhook {
         let policy = try field.text("failurePolicy")
         guard ["NoOpinion", "Deny"].contains(policy) else {

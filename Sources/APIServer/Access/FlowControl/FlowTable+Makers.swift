@@ -40,11 +40,11 @@ extension FlowTable {
     /// - Parameter paths: verbs and URLs outside of the API, where it is about any.
     static func schema(
         _ name: String,
-        _ level: String,
-        _ precedence: Int32,
-        _ method: String,
-        _ subjects: [FlowControlV1.Subject],
-        _ rules: [FlowControlV1.ResourcePolicyRule],
+        level: String,
+        precedence: Int32,
+        method: String,
+        subjects: [FlowControlV1.Subject],
+        rules: [FlowControlV1.ResourcePolicyRule],
         paths: (verbs: [String], urls: [String])? = nil
     ) -> FlowControlV1.FlowSchema {
         FlowControlV1.FlowSchema {
@@ -73,8 +73,8 @@ extension FlowTable {
 
     static func rule(
         _ verbs: [String],
-        _ group: String,
-        _ resources: [String],
+        group: String,
+        resources: [String],
         isAlsoCluster: Bool = false
     ) -> FlowControlV1.ResourcePolicyRule {
         FlowControlV1.ResourcePolicyRule {

@@ -11,7 +11,11 @@ enum FlowTable {
     private static let everybody = [Self.group("system:unauthenticated"), Self.group("system:authenticated")]
     private static let controllers = Self.user("system:kube-controller-manager")
     private static let systemAccounts = Self.account("kube-system", "*")
-    private static let leases = Self.rule(["get", "create", "update"], "coordination.k8s.io", ["leases"])
+    private static let leases = Self.rule(
+        ["get", "create", "update"],
+        group: "coordination.k8s.io",
+        resources: ["leases"]
+    )
 
     static var levels: [FlowControlV1.PriorityLevelConfiguration] {
         [
@@ -33,19 +37,27 @@ enum FlowTable {
     }
 
     static var schemas: [FlowControlV1.FlowSchema] {
-        let all = Self.rule(["*"], "*", ["*"], isAlsoCluster: true)
+        let all = Self.rule(["*"], group: "*", resources: ["*"], isAlsoCluster: true)
         func whole(
             _ name: String,
-            _ level: String,
-            _ precedence: Int32,
-            _ method: String,
-            _ subjects: [FlowControlV1.Subject]
+            level: String,
+            precedence: Int32,
+            method: String,
+            subjects: [FlowControlV1.Subject]
         ) -> FlowControlV1.FlowSchema {
-            Self.schema(name, level, precedence, method, subjects, [all], paths: (["*"], ["*"]))
+            Self.schema(
+                name,
+                level: level,
+                precedence: precedence,
+                method: method,
+                subjects: subjects,
+                rules: [all],
+                paths: (["*"], ["*"])
+            )
         }
-        let endpoints = Self.rule(["get", "create", "update"], "", ["endpoints"])
-        let nodes = Self.rule(["*"], "", ["nodes", "nodes/status"], isAlsoCluster: true)
-        let locks = Self.rule(["get", "create", "update"], "", ["endpoints", "configmaps"])
+        let endpoints = Self.rule(["get", "create", "update"], group: "", resources: ["endpoints"])
+        let nodes = Self.rule(["*"], group: "", resources: ["nodes", "nodes/status"], isAlsoCluster: true)
+        let locks = Self.rule(["get", "create", "update"], group: "", resources: ["endpoints", "configmaps"])
         let endpointAccounts = ["endpoint-controller", "endpointslicemirroring-controller"].map {
             Self.account("kube-system", $0)
         }
@@ -53,35 +65,81 @@ enum FlowTable {
         let accounts = [Self.group("system:serviceaccounts")]
         let kubelets = [Self.group("system:nodes")]
         let probes = (["get"], ["/healthz", "/readyz", "/livez"])
-        let kubeletLeases = Self.rule(["*"], "coordination.k8s.io", ["leases"])
+        let kubeletLeases = Self.rule(["*"], group: "coordination.k8s.io", resources: ["leases"])
         return [
-            whole("exempt", "exempt", 1, "", [Self.group("system:masters")]),
-            Self.schema("probes", "exempt", 2, "", Self.everybody, [], paths: probes),
-            Self.schema("system-leader-election", "leader-election", 100, "ByUser", electors, [Self.leases]),
+            whole("exempt", level: "exempt", precedence: 1, method: "", subjects: [Self.group("system:masters")]),
+            Self.schema(
+                "probes",
+                level: "exempt",
+                precedence: 2,
+                method: "",
+                subjects: Self.everybody,
+                rules: [],
+                paths: probes
+            ),
+            Self.schema(
+                "system-leader-election",
+                level: "leader-election",
+                precedence: 100,
+                method: "ByUser",
+                subjects: electors,
+                rules: [Self.leases]
+            ),
             Self.schema(
                 "endpoint-controller",
-                "workload-high",
-                150,
-                "ByUser",
-                [Self.controllers] + endpointAccounts,
-                [endpoints]
+                level: "workload-high",
+                precedence: 150,
+                method: "ByUser",
+                subjects: [Self.controllers] + endpointAccounts,
+                rules: [endpoints]
             ),
             Self.schema(
                 "workload-leader-election",
-                "leader-election",
-                200,
-                "ByUser",
-                [Self.systemAccounts],
-                [locks, Self.leases]
+                level: "leader-election",
+                precedence: 200,
+                method: "ByUser",
+                subjects: [Self.systemAccounts],
+                rules: [locks, Self.leases]
             ),
-            Self.schema("system-node-high", "node-high", 400, "ByUser", kubelets, [nodes, kubeletLeases]),
-            whole("system-nodes", "system", 500, "ByUser", kubelets),
-            whole("kube-controller-manager", "workload-high", 800, "ByNamespace", [Self.controllers]),
-            whole("kube-scheduler", "workload-high", 800, "ByNamespace", [Self.user("system:kube-scheduler")]),
-            whole("kube-system-service-accounts", "workload-high", 900, "ByNamespace", [Self.systemAccounts]),
-            whole("service-accounts", "workload-low", 9_000, "ByUser", accounts),
-            whole("global-default", "global-default", 9_900, "ByUser", Self.everybody),
-            whole("catch-all", "catch-all", 10_000, "ByUser", Self.everybody),
+            Self.schema(
+                "system-node-high",
+                level: "node-high",
+                precedence: 400,
+                method: "ByUser",
+                subjects: kubelets,
+                rules: [nodes, kubeletLeases]
+            ),
+            whole("system-nodes", level: "system", precedence: 500, method: "ByUser", subjects: kubelets),
+            whole(
+                "kube-controller-manager",
+                level: "workload-high",
+                precedence: 800,
+                method: "ByNamespace",
+                subjects: [Self.controllers]
+            ),
+            whole(
+                "kube-scheduler",
+                level: "workload-high",
+                precedence: 800,
+                method: "ByNamespace",
+                subjects: [Self.user("system:kube-scheduler")]
+            ),
+            whole(
+                "kube-system-service-accounts",
+                level: "workload-high",
+                precedence: 900,
+                method: "ByNamespace",
+                subjects: [Self.systemAccounts]
+            ),
+            whole("service-accounts", level: "workload-low", precedence: 9_000, method: "ByUser", subjects: accounts),
+            whole(
+                "global-default",
+                level: "global-default",
+                precedence: 9_900,
+                method: "ByUser",
+                subjects: Self.everybody
+            ),
+            whole("catch-all", level: "catch-all", precedence: 10_000, method: "ByUser", subjects: Self.everybody),
         ]
     }
 }

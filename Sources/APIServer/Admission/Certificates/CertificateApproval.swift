@@ -10,7 +10,7 @@ struct CertificateApproval: AdmissionStep {
             let old = attributes.old?.as(CertificatesV1.CertificateSigningRequest.self)
         else { return }
         let signer = old.spec.signerName
-        guard try await self.permission.allows(attributes.user, "approve", signer) else {
+        guard try await self.permission.allows(attributes.user, to: "approve", signerName: signer) else {
             throw attributes.forbidden("user not permitted to approve requests with signerName \"\(signer)\"")
         }
     }

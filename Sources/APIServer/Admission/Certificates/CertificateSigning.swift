@@ -15,7 +15,7 @@ struct CertificateSigning: AdmissionStep {
             return
         }
         let signer = old.spec.signerName
-        guard try await self.permission.allows(attributes.user, "sign", signer) else {
+        guard try await self.permission.allows(attributes.user, to: "sign", signerName: signer) else {
             throw attributes.forbidden("user not permitted to sign requests with signerName \"\(signer)\"")
         }
     }

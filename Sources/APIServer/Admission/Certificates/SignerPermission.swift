@@ -2,7 +2,7 @@
 struct SignerPermission: Sendable {
     let authorizer: any Authorizer
 
-    func allows(_ user: User, _ verb: String, _ signerName: String) async throws -> Bool {
+    func allows(_ user: User, to verb: String, signerName: String) async throws -> Bool {
         var question = AuthorizationRequest(user: user, verb: verb)
         question.group = "certificates.k8s.io"
         question.version = "*"

@@ -27,7 +27,7 @@ final class EventRateLimit: AdmissionStep {
         guard attributes.operation == .create || attributes.operation == .update, !attributes.isDryRun,
             let event = attributes.object.as(CoreV1.Event.self)
         else { return }
-        let keys = self.limits.map { Self.key($0.kind, event, attributes) }
+        let keys = self.limits.map { Self.key($0.kind, of: event, in: attributes) }
         let now = self.clock.now()
         // Every limit counts the event, whatever the others say.
         let isWithin = self.buckets.withLock { buckets in
@@ -41,7 +41,8 @@ final class EventRateLimit: AdmissionStep {
         throw StatusError(.tooManyRequests, "Too many requests: \(text)")
     }
 
-    private static func key(_ kind: EventLimit.Kind, _ event: CoreV1.Event, _ attributes: AdmissionAttributes) -> String
+    private static func key(_ kind: EventLimit.Kind, of event: CoreV1.Event, in attributes: AdmissionAttributes)
+        -> String
     {
         switch kind {
         case .server: return ""

@@ -50,10 +50,15 @@ struct LimitRanger: AdmissionStep {
         }
         var notes: [String] = []
         for index in pod.spec.containers.indices {
-            notes += Self.fill(&pod.spec.containers[index], requests, limits, "container")
+            notes += Self.fill(&pod.spec.containers[index], requests: requests, limits: limits, kind: "container")
         }
         for index in pod.spec.initContainers.indices {
-            notes += Self.fill(&pod.spec.initContainers[index], requests, limits, "init container")
+            notes += Self.fill(
+                &pod.spec.initContainers[index],
+                requests: requests,
+                limits: limits,
+                kind: "init container"
+            )
         }
         guard !notes.isEmpty else { return }
         pod.metadata.annotations[Self.annotation] = "LimitRanger plugin set: " + notes.joined(separator: "; ")
@@ -62,9 +67,9 @@ struct LimitRanger: AdmissionStep {
     /// Tells what it filled in.
     private static func fill(
         _ container: inout CoreV1.Container,
-        _ requests: [String: Resource.Quantity],
-        _ limits: [String: Resource.Quantity],
-        _ kind: String
+        requests: [String: Resource.Quantity],
+        limits: [String: Resource.Quantity],
+        kind: String
     ) -> [String] {
         let newRequests = requests.filter { container.resources.requests[$0.key] == nil }
         let newLimits = limits.filter { container.resources.limits[$0.key] == nil }

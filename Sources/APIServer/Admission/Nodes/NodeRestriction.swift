@@ -39,10 +39,10 @@ struct NodeRestriction: AdmissionStep {
 
     private func admitPod(_ node: String, _ attributes: AdmissionAttributes) async throws {
         let quoted = GoQuote.quote(node)
-        guard !attributes.isOnPart else { return try await self.admitPart(quoted, node, attributes) }
+        guard !attributes.isOnPart else { return try await self.admitPart(quoted, node: node, attributes: attributes) }
         let pod = CoreV1.Pod(underlying: attributes.old ?? attributes.object)
         switch (attributes.subresource, attributes.operation) {
-        case ("", .create): try await self.admitMirror(node, pod, attributes)
+        case ("", .create): try await self.admitMirror(node, pod: pod, attributes: attributes)
         case ("", .delete):
             guard pod.spec.nodeName == node else {
                 throw attributes.forbidden("node \(quoted) can only delete pods with spec.nodeName set to itself")
@@ -65,7 +65,7 @@ struct NodeRestriction: AdmissionStep {
     }
 
     /// Of what is asked of pods a node only asks for the eviction of its own.
-    private func admitPart(_ quoted: String, _ node: String, _ attributes: AdmissionAttributes) async throws {
+    private func admitPart(_ quoted: String, node: String, attributes: AdmissionAttributes) async throws {
         guard attributes.subresource == "eviction" else { throw Self.unexpected(attributes) }
         let (namespace, name) = (attributes.namespace, attributes.name)
         guard let pod = try await self.stored.find(CoreV1.Pod.self, namespace: namespace, name: name) else {
@@ -107,7 +107,7 @@ struct NodeRestriction: AdmissionStep {
         }
     }
 
-    private func admitMirror(_ node: String, _ pod: CoreV1.Pod, _ attributes: AdmissionAttributes) async throws {
+    private func admitMirror(_ node: String, pod: CoreV1.Pod, attributes: AdmissionAttributes) async throws {
         let quoted = GoQuote.quote(node)
         guard pod.isMirror else {
             let annotation = CoreV1.Pod.mirrorAnnotation

@@ -24,9 +24,9 @@ struct PodSecurityAdmission: AdmissionStep {
         if let pod = attributes.object.as(CoreV1.Pod.self) {
             guard attributes.subresource.isEmpty || attributes.subresource == "ephemeralcontainers" else { return }
             if let old = attributes.old?.as(CoreV1.Pod.self), !Self.matters(pod, old) { return }
-            try await self.check(pod.metadata, pod.spec, attributes, enforces: true)
+            try await self.check(pod.metadata, spec: pod.spec, attributes: attributes, enforces: true)
         } else if attributes.subresource.isEmpty, let template = Self.template(of: attributes.object) {
-            try await self.check(template.metadata, template.spec, attributes, enforces: false)
+            try await self.check(template.metadata, spec: template.spec, attributes: attributes, enforces: false)
         }
     }
 
@@ -36,8 +36,8 @@ struct PodSecurityAdmission: AdmissionStep {
 
     private func check(
         _ metadata: MetaV1.ObjectMeta,
-        _ spec: CoreV1.PodSpec,
-        _ attributes: AdmissionAttributes,
+        spec: CoreV1.PodSpec,
+        attributes: AdmissionAttributes,
         enforces: Bool
     ) async throws {
         if let name = spec.runtimeClassName, self.exemptions.runtimeClasses.contains(name) { return }
@@ -81,10 +81,12 @@ struct PodSecurityAdmission: AdmissionStep {
         if policy.enforce.minor == old.enforce.minor, policy.enforce.name <= old.enforce.name { return }
         guard !self.exemptions.namespaces.contains(namespace.metadata.name) else { return }
         let pods = try await self.stored.list(CoreV1.Pod.self, namespace: namespace.metadata.name)
-        for warning in self.warnings(pods, namespace.metadata.name, policy.enforce) { attributes.notes.warn(warning) }
+        for warning in self.warnings(pods, namespace: namespace.metadata.name, level: policy.enforce) {
+            attributes.notes.warn(warning)
+        }
     }
 
-    private func warnings(_ pods: [CoreV1.Pod], _ namespace: String, _ level: PodSecurityLevel) -> [String] {
+    private func warnings(_ pods: [CoreV1.Pod], namespace: String, level: PodSecurityLevel) -> [String] {
         var found: [String: [String]] = [:]
         for pod in pods.prefix(Self.podsMax) {
             if let name = pod.spec.runtimeClassName, self.exemptions.runtimeClasses.contains(name) { continue }

@@ -49,7 +49,7 @@ struct PolicyEvaluation: Sendable {
                 }
             }
             var notes = Run(policy: self.policy, input: input)
-            for annotation in self.policy.annotations { try await self.note(annotation, &notes, &outcome) }
+            for annotation in self.policy.annotations { try await self.note(annotation, run: &notes, into: &outcome) }
         } catch is ExpressionBudget.Spent {
             return Outcome(refusals: self.failure(ExpressionBudget.Spent.text, 0))
         }
@@ -78,8 +78,8 @@ struct PolicyEvaluation: Sendable {
 
     private func note(
         _ annotation: CompiledPolicy.Annotation,
-        _ run: inout Run,
-        _ outcome: inout Outcome
+        run: inout Run,
+        into outcome: inout Outcome
     ) async throws {
         switch try await run.value(annotation.value, annotation.expression) {
         case .failure(let fault):

@@ -28,8 +28,8 @@ struct PolicyParameters: Sendable {
     /// has none.
     func values(
         _ codec: StorageCodec?,
-        _ binding: AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding,
-        _ kind: AdmissionRegistrationV1.ParamKind?,
+        binding: AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding,
+        kind: AdmissionRegistrationV1.ParamKind?,
         namespace: String
     ) async throws -> [CELValue] {
         guard let codec, let kind, let reference = binding.spec.paramRef else { return [.null] }

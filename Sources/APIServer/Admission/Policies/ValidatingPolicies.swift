@@ -58,7 +58,13 @@ struct ValidatingPolicies: AdmissionStep {
             guard let bound = bindings[policy.name]?.sorted(by: { $0.metadata.name < $1.metadata.name }),
                 let definition = try await self.matcher.match(policy.criteria, attributes)
             else { continue }
-            let refused = try await self.apply(policy, bound, attributes, definition, checks)
+            let refused = try await self.apply(
+                policy,
+                bindings: bound,
+                attributes: attributes,
+                definition: definition,
+                checks: checks
+            )
             refusal = refusal ?? refused
         }
         if let refusal { throw refusal }
@@ -67,10 +73,10 @@ struct ValidatingPolicies: AdmissionStep {
     /// Evaluates a policy and its bindings against a matching write and returns the denial; nil if it is admitted.
     private func apply(
         _ policy: CompiledPolicy,
-        _ bindings: [Binding],
-        _ attributes: AdmissionAttributes,
-        _ definition: ResourceDefinition,
-        _ checks: AuthorizationChecks
+        bindings: [Binding],
+        attributes: AdmissionAttributes,
+        definition: ResourceDefinition,
+        checks: AuthorizationChecks
     ) async throws -> StatusError? {
         let codec: StorageCodec?
         do throws(PolicyParameters.Fault) {
@@ -91,7 +97,7 @@ struct ValidatingPolicies: AdmissionStep {
             let values: [CELValue]
             do {
                 let kind = policy.policy.spec.paramKind
-                values = try await self.parameters.values(codec, binding, kind, namespace: namespace)
+                values = try await self.parameters.values(codec, binding: binding, kind: kind, namespace: namespace)
             } catch let fault as PolicyParameters.Fault {
                 guard !policy.ignoresFailures else { continue }
                 let refused = PolicyRefusal(message: "failed to configure binding: \(fault.text)")
@@ -102,13 +108,13 @@ struct ValidatingPolicies: AdmissionStep {
             if let input {
                 seen = input
             } else {
-                seen = try await self.input(attributes, definition, checks)
+                seen = try await self.input(attributes, definition: definition, checks: checks)
                 input = seen
             }
             for value in values {
                 let withParams = codec == nil ? seen : seen.adding("params", value)
                 let outcome = try await PolicyEvaluation(policy: policy, programs: self.programs).evaluate(withParams)
-                let refused = Self.act(on: outcome, policy.name, binding, attributes)
+                let refused = Self.act(on: outcome, policy: policy.name, binding: binding, attributes: attributes)
                 refusal = refusal ?? refused
                 for (key, value) in outcome.annotations where annotations[key]?.contains(value) != true {
                     annotations[key, default: []].append(Self.cut(value))
@@ -129,8 +135,8 @@ struct ValidatingPolicies: AdmissionStep {
 
     private func input(
         _ attributes: AdmissionAttributes,
-        _ definition: ResourceDefinition,
-        _ checks: AuthorizationChecks
+        definition: ResourceDefinition,
+        checks: AuthorizationChecks
     ) async throws -> ExpressionInput {
         let name = attributes.definition.isNamespaced ? attributes.namespace : ""
         let namespace =
@@ -141,9 +147,9 @@ struct ValidatingPolicies: AdmissionStep {
     /// Does with refusals what the binding says; the first that is to refuse the write.
     private static func act(
         on outcome: PolicyEvaluation.Outcome,
-        _ policy: String,
-        _ binding: Binding,
-        _ attributes: AdmissionAttributes
+        policy: String,
+        binding: Binding,
+        attributes: AdmissionAttributes
     ) -> StatusError? {
         let name = binding.metadata.name
         var refused: StatusError?
@@ -151,7 +157,7 @@ struct ValidatingPolicies: AdmissionStep {
             for action in binding.spec.validationActions {
                 switch action {
                 case "Deny": refused = refused ?? refusal.error(policy, binding: name, attributes)
-                case "Audit": Self.note(refusal, policy, binding, attributes)
+                case "Audit": Self.note(refusal, policy: policy, binding: binding, attributes: attributes)
                 default:
                     let start = "Validation failed for ValidatingAdmissionPolicy '\(policy)' with binding '\(name)'"
                     attributes.notes.warn("\(start): \(refusal.message)")
@@ -166,9 +172,9 @@ struct ValidatingPolicies: AdmissionStep {
 
     private static func note(
         _ refusal: PolicyRefusal,
-        _ policy: String,
-        _ binding: Binding,
-        _ attributes: AdmissionAttributes
+        policy: String,
+        binding: Binding,
+        attributes: AdmissionAttributes
     ) {
         guard attributes.notes.annotations[Self.failureKey] == nil else { return }
         let value: JSONValue = .array([

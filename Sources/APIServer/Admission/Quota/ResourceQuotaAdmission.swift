@@ -20,9 +20,9 @@ struct ResourceQuotaAdmission: AdmissionStep {
         let delta = self.delta(attributes).filter { !$0.value.isZero }
         guard !delta.isEmpty else { return }
         // All are asked before any is charged.
-        for quota in quotas { _ = try Self.charged(quota, delta, attributes) }
+        for quota in quotas { _ = try Self.charged(quota, delta: delta, attributes: attributes) }
         guard !attributes.isDryRun else { return }
-        for quota in quotas { try await self.charge(quota, delta, &attributes) }
+        for quota in quotas { try await self.charge(quota, delta: delta, attributes: &attributes) }
     }
 
     func undo(_ attributes: AdmissionAttributes) async {
@@ -78,8 +78,8 @@ struct ResourceQuotaAdmission: AdmissionStep {
     /// The quota with the charge on it; nil when none of it is this quota's business.
     private static func charged(
         _ quota: CoreV1.ResourceQuota,
-        _ delta: [String: Quantity],
-        _ attributes: AdmissionAttributes
+        delta: [String: Quantity],
+        attributes: AdmissionAttributes
     ) throws -> (quota: CoreV1.ResourceQuota, amounts: [String: Quantity])? {
         let amounts = delta.filter { quota.status.hard[$0.key] != nil }
         guard !amounts.isEmpty else { return nil }
@@ -108,8 +108,8 @@ struct ResourceQuotaAdmission: AdmissionStep {
 
     private func charge(
         _ quota: CoreV1.ResourceQuota,
-        _ delta: [String: Quantity],
-        _ attributes: inout AdmissionAttributes
+        delta: [String: Quantity],
+        attributes: inout AdmissionAttributes
     ) async throws {
         let meta = quota.metadata
         var charge: QuotaCharge?
@@ -119,7 +119,7 @@ struct ResourceQuotaAdmission: AdmissionStep {
                 .update(namespace: meta.namespace, name: meta.name) { current in
                     charge = nil
                     let quota = CoreV1.ResourceQuota(underlying: current)
-                    guard let charged = try Self.charged(quota, delta, seen) else { return .none }
+                    guard let charged = try Self.charged(quota, delta: delta, attributes: seen) else { return .none }
                     charge = QuotaCharge(namespace: meta.namespace, quota: meta.name, amounts: charged.amounts)
                     return .write(charged.quota.underlying)
                 }

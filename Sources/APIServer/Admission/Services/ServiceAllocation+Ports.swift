@@ -4,8 +4,8 @@ internal import KubernetesAPI
 extension ServiceAllocation {
     func setNodePorts(
         _ service: inout CoreV1.Service,
-        _ old: CoreV1.Service?,
-        _ attributes: inout AdmissionAttributes
+        old: CoreV1.Service?,
+        attributes: inout AdmissionAttributes
     ) async throws {
         guard service.spec.hasNodePorts else { return }
         let held = Set(old?.spec.ports.map(\.nodePort) ?? [])
@@ -40,8 +40,8 @@ extension ServiceAllocation {
     /// The port at which load balancers ask a node whether it has endpoints of the service.
     func setHealthCheckPort(
         _ service: inout CoreV1.Service,
-        _ old: CoreV1.Service?,
-        _ attributes: inout AdmissionAttributes
+        old: CoreV1.Service?,
+        attributes: inout AdmissionAttributes
     ) async throws {
         let path = FieldPath("spec.healthCheckNodePort")
         let wanted = service.spec.healthCheckNodePort

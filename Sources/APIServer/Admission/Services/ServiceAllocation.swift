@@ -19,9 +19,9 @@ struct ServiceAllocation: AdmissionStep {
         let old = attributes.old.map { CoreV1.Service(underlying: $0) }
         var service = CoreV1.Service(underlying: attributes.object)
         if let old { ServiceRetention.apply(to: &service, from: old) }
-        try await self.setAddress(&service, old, &attributes)
-        try await self.setNodePorts(&service, old, &attributes)
-        try await self.setHealthCheckPort(&service, old, &attributes)
+        try await self.setAddress(&service, old: old, attributes: &attributes)
+        try await self.setNodePorts(&service, old: old, attributes: &attributes)
+        try await self.setHealthCheckPort(&service, old: old, attributes: &attributes)
         attributes.object = service.underlying
     }
 
@@ -54,8 +54,8 @@ struct ServiceAllocation: AdmissionStep {
 
     private func setAddress(
         _ service: inout CoreV1.Service,
-        _ old: CoreV1.Service?,
-        _ attributes: inout AdmissionAttributes
+        old: CoreV1.Service?,
+        attributes: inout AdmissionAttributes
     ) async throws {
         if service.spec.type == "ExternalName" {
             service.spec.clusterIP = ""
@@ -73,7 +73,7 @@ struct ServiceAllocation: AdmissionStep {
             service.spec.clusterIP = self.addresses.address(at: index)
         } else if wanted != Self.none, old == nil || old?.spec.type == "ExternalName" {
             // An address that is there may not change, which validation says.
-            try await self.takeAddress(wanted, service, &attributes)
+            try await self.takeAddress(wanted, service: service, attributes: &attributes)
         }
         if service.spec.clusterIPs.isEmpty { service.spec.clusterIPs = [service.spec.clusterIP] }
     }
@@ -88,8 +88,8 @@ struct ServiceAllocation: AdmissionStep {
 
     private func takeAddress(
         _ wanted: String,
-        _ service: CoreV1.Service,
-        _ attributes: inout AdmissionAttributes
+        service: CoreV1.Service,
+        attributes: inout AdmissionAttributes
     ) async throws {
         let shown = BadValue.raw("[]string{\"\(wanted)\"}")
         func refuse(_ cause: String) -> StatusError {

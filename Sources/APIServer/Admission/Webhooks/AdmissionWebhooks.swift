@@ -7,9 +7,9 @@ struct AdmissionWebhooks: Sendable {
 
     /// Nil when the configurations of webhooks are not served.
     init?(
-        _ stored: StoredObjects,
-        _ watchCaches: WatchCaches,
-        _ servers: RemoteServers,
+        stored: StoredObjects,
+        watchCaches: WatchCaches,
+        servers: RemoteServers,
         authorizer: any Authorizer,
         makeUID: @escaping @Sendable () -> String
     ) {

@@ -23,7 +23,7 @@ struct WebhookDispatcher: Sendable {
         if attributes.isDryRun, hook.hasSideEffects { throw WebhookError.noDryRun(hook) }
         let response: AdmissionV1.AdmissionResponse
         do {
-            response = try await self.call(hook, attributes, definition)
+            response = try await self.call(hook, attributes: attributes, definition: definition)
         } catch {
             try Task.checkCancellation()
             guard !hook.ignoresFailures else { return nil }
@@ -37,8 +37,8 @@ struct WebhookDispatcher: Sendable {
 
     private func call(
         _ hook: WebhookHook,
-        _ attributes: AdmissionAttributes,
-        _ definition: ResourceDefinition
+        attributes: AdmissionAttributes,
+        definition: ResourceDefinition
     ) async throws -> AdmissionV1.AdmissionResponse {
         let (peer, url) = try await self.peer(hook)
         let request = self.request(attributes, definition)

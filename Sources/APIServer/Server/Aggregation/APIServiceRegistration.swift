@@ -18,7 +18,12 @@ struct APIServiceRegistration: Sendable {
     private static let replaceableGroup = MetricsV1beta1.NodeMetrics.schema.group
     private static let builtIn = ResourceRegistry.builtIn.groups.filter { $0.group != Self.ownGroup }.map { group in
         let management = group.group == Self.replaceableGroup ? nil : Self.once
-        return Self.local(group, management, group.groupPriorityMinimum, group.versionPriority)
+        return Self.local(
+            group,
+            management: management,
+            groupPriority: group.groupPriorityMinimum,
+            versionPriority: group.versionPriority
+        )
     }
 
     let service: ResourceService
@@ -66,7 +71,7 @@ struct APIServiceRegistration: Sendable {
         let versions = Set(self.service.resources.resources.filter { $0.custom != nil }.map(\.apiVersion))
         let custom = self.service.resources.groups.filter { versions.contains($0.apiVersion) }
             // Among those of the same priority, versions are put in order by their names.
-            .map { Self.local($0, Self.always, 1000, 100) }
+            .map { Self.local($0, management: Self.always, groupPriority: 1000, versionPriority: 100) }
         let wanted = custom + Self.builtIn.filter { $0.spec.group == Self.replaceableGroup }
         let present = self.services.all
         let names = Set(wanted.map(\.metadata.name))
@@ -80,9 +85,9 @@ struct APIServiceRegistration: Sendable {
 
     private static func local(
         _ group: APIGroupDefinition,
-        _ management: String?,
-        _ groupPriority: Int32,
-        _ versionPriority: Int32
+        management: String?,
+        groupPriority: Int32,
+        versionPriority: Int32
     ) -> APIService {
         APIService {
             $0.metadata.name = "\(group.version).\(group.group)"

@@ -8,7 +8,7 @@ final class Aggregator: Sendable {
     private let availability: AvailabilityLoop
 
     /// Nil when registrations of servers are not served.
-    init?(_ service: ResourceService, _ remote: RemoteServers, _ configuration: APIServer.Configuration) {
+    init?(service: ResourceService, remote: RemoteServers, configuration: APIServer.Configuration) {
         guard let objects = service.stored.of(APIRegistrationV1.APIService.self) else { return nil }
         let services = APIServices(objects, service.watchCaches)
         let servers = AggregatedServers(

@@ -11,10 +11,10 @@ struct AvailabilityCheck: Sendable {
         var reason: String
         var message: String
 
-        static let local = Outcome("True", "Local", "Local APIServices are always available")
-        static let passed = Outcome("True", "Passed", "all checks passed")
+        static let local = Outcome(status: "True", reason: "Local", message: "Local APIServices are always available")
+        static let passed = Outcome(status: "True", reason: "Passed", message: "all checks passed")
 
-        init(_ status: String, _ reason: String, _ message: String) {
+        init(status: String, reason: String, message: String) {
             self.status = status
             self.reason = reason
             self.message = message
@@ -41,29 +41,43 @@ struct AvailabilityCheck: Sendable {
         do {
             found = try await self.stored.find(CoreV1.Service.self, namespace: namespace, name: name)
         } catch {
-            return Outcome("Unknown", "ServiceAccessError", "\(shown) cannot be checked due to: \(error)")
+            return Outcome(
+                status: "Unknown",
+                reason: "ServiceAccessError",
+                message: "\(shown) cannot be checked due to: \(error)"
+            )
         }
-        guard let service = found else { return Outcome("False", "ServiceNotFound", "\(shown) is not present") }
+        guard let service = found else {
+            return Outcome(status: "False", reason: "ServiceNotFound", message: "\(shown) is not present")
+        }
         guard service.spec.type == "ClusterIP" else { return nil }
         let number = reference.port ?? 443
         guard let port = try? ServiceEndpoints.port(number, of: service) else {
-            return Outcome("False", "ServicePortError", "\(shown) is not listening on port \(number)")
+            return Outcome(
+                status: "False",
+                reason: "ServicePortError",
+                message: "\(shown) is not listening on port \(number)"
+            )
         }
         let endpoints: CoreV1.Endpoints?
         do {
             endpoints = try await self.stored.find(CoreV1.Endpoints.self, namespace: namespace, name: name)
         } catch {
-            return Outcome("Unknown", "EndpointsAccessError", "\(shown) cannot be checked due to: \(error)")
+            return Outcome(
+                status: "Unknown",
+                reason: "EndpointsAccessError",
+                message: "\(shown) cannot be checked due to: \(error)"
+            )
         }
         guard let endpoints else {
-            return Outcome("False", "EndpointsNotFound", "cannot find endpoints for \(shown)")
+            return Outcome(status: "False", reason: "EndpointsNotFound", message: "cannot find endpoints for \(shown)")
         }
         let isServed = endpoints.subsets.contains { subset in
             !subset.addresses.isEmpty && subset.ports.contains { $0.name == port.name }
         }
         guard !isServed else { return nil }
         let text = "endpoints for \(shown) have no addresses with port name \(GoSyntax.quoted(port.name))"
-        return Outcome("False", "MissingEndpoints", text)
+        return Outcome(status: "False", reason: "MissingEndpoints", message: text)
     }
 
     private func ask(_ service: APIService) async -> Outcome {
@@ -77,7 +91,7 @@ struct AvailabilityCheck: Sendable {
             group.cancelAll()
             return last
         }
-        return failure.map { Outcome("False", "FailedDiscoveryCheck", $0) } ?? .passed
+        return failure.map { Outcome(status: "False", reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
     }
 
     /// Asks for what every server must answer; returns why it did not.

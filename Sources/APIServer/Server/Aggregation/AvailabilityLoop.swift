@@ -139,7 +139,7 @@ struct AvailabilityLoop: Sendable {
 extension AvailabilityCheck.Outcome {
     /// Creates the outcome recorded in an APIService condition.
     init(_ condition: APIRegistrationV1.APIServiceCondition) {
-        self.init(condition.status, condition.reason, condition.message)
+        self.init(status: condition.status, reason: condition.reason, message: condition.message)
     }
 }
 

@@ -63,6 +63,6 @@ enum RoleReconciliation {
     private static func complete(_ found: inout [RBACV1.PolicyRule], by wanted: [RBACV1.PolicyRule]) {
         // Nearly always they are the same, and to take them apart costs much more than to compare them.
         guard found != wanted else { return }
-        found += PolicyRules.uncovered(wanted, by: found)
+        found += RuleMatching.uncovered(wanted, by: found)
     }
 }

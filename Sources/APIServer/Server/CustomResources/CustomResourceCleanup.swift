@@ -17,11 +17,17 @@ struct CustomResourceCleanup: Sendable {
         guard definition.metadata.finalizers.contains(DefinitionStatus.finalizer) else { return }
         let name = definition.metadata.name
         guard definition.isTrue("Established"), let stored = ResourceDefinition.stored(by: definition) else {
-            return try await self.finish(name, "NeverEstablished", "resource was never established")
+            return try await self.finish(name, reason: "NeverEstablished", message: "resource was never established")
         }
         _ = try await self.change(name) { definition in
             let message = "CustomResource deletion is in progress"
-            definition.set("Terminating", "True", "InstanceDeletionInProgress", message, now: self.service.clock.now())
+            definition.set(
+                "Terminating",
+                status: "True",
+                reason: "InstanceDeletionInProgress",
+                message: message,
+                now: self.service.clock.now()
+            )
         }
         guard let codec = self.service.stored.codec(of: stored) else { return }
         let instances = self.service.stored.objects(codec)
@@ -30,7 +36,7 @@ struct CustomResourceCleanup: Sendable {
             try await ContinuousClock().sleep(for: Self.pause)
             throw StatusError.internalError("objects of \(name) remain")
         }
-        try await self.finish(name, "InstanceDeletionCompleted", "removed all instances")
+        try await self.finish(name, reason: "InstanceDeletionCompleted", message: "removed all instances")
     }
 
     private func deleteAll(_ instances: ResourceStorage) async throws {
@@ -40,7 +46,7 @@ struct CustomResourceCleanup: Sendable {
             let meta = object.objectMeta
             do {
                 _ = try await instances.update(namespace: meta.namespace, name: meta.name) { object in
-                    DeletionPlan.change(object, request, strategy, now: self.service.clock.now())
+                    DeletionPlan.change(object, request: request, strategy: strategy, now: self.service.clock.now())
                 }
             } catch let error as StatusError where error.reason == .notFound {
                 continue
@@ -48,9 +54,15 @@ struct CustomResourceCleanup: Sendable {
         }
     }
 
-    private func finish(_ name: String, _ reason: String, _ message: String) async throws {
+    private func finish(_ name: String, reason: String, message: String) async throws {
         _ = try await self.change(name) { definition in
-            definition.set("Terminating", "False", reason, message, now: self.service.clock.now())
+            definition.set(
+                "Terminating",
+                status: "False",
+                reason: reason,
+                message: message,
+                now: self.service.clock.now()
+            )
             definition.metadata.finalizers.removeAll { $0 == DefinitionStatus.finalizer }
         }
     }

@@ -51,13 +51,13 @@ final class OpenAPIEndpoint: Sendable {
         guard request.method == "GET" || request.method == "HEAD", path.hasPrefix("/openapi/") else { return nil }
         if path == "/openapi/v3" || path == "/openapi/v3/" {
             return self.document("v3", of: self.everything) { self.index().encoded }
-                .map { self.answer($0, "application/json", request) }
+                .map { self.answer($0, type: "application/json", request: request) }
         }
         if path == "/openapi/v2" { return self.v2(request) }
         guard path.hasPrefix("/openapi/v3/") else { return nil }
         let name = String(path.dropFirst("/openapi/v3/".count))
         guard let document = self.v3(name) else { return nil }
-        var response = self.answer(document, "application/json", request)
+        var response = self.answer(document, type: "application/json", request: request)
         // Who names the hash gets what it stands for, which never changes; who names an old one is sent on.
         if let hash = request.query["hash"], !hash.isEmpty {
             guard hash == document.tag else { return Self.moved(to: Self.url(name, document)) }
@@ -114,10 +114,10 @@ final class OpenAPIEndpoint: Sendable {
         }
         guard let accepted, Self.v2Protobuf.contains(accepted.name) else {
             return self.document("v2 json", of: self.everything) { self.mergedV2().encoded }
-                .map { self.answer($0, "application/json", request) }
+                .map { self.answer($0, type: "application/json", request: request) }
         }
         return self.document("v2 protobuf", of: self.everything) { GnosticDocument.encode(self.mergedV2()) }
-            .map { self.answer($0, Self.v2Protobuf[0], request) }
+            .map { self.answer($0, type: Self.v2Protobuf[0], request: request) }
     }
 
     /// One document of this server's groups and of others'.
@@ -137,7 +137,7 @@ final class OpenAPIEndpoint: Sendable {
         SHA256.hash(data: bytes).map { ($0 < 16 ? "0" : "") + String($0, radix: 16, uppercase: true) }.joined()
     }
 
-    private func answer(_ document: Document, _ type: String, _ request: ServerRequest) -> ServerResponse {
+    private func answer(_ document: Document, type: String, request: ServerRequest) -> ServerResponse {
         let tag = "\"\(document.tag)\""
         let isKnown = request.headers.first("if-none-match") == tag
         var response = ServerResponse(

@@ -40,39 +40,61 @@ struct OpenAPIPaths {
         ]
         var paths: [(String, JSONValue)] = []
         let base = "\(scope)/\(definition.plural)"
-        self.add(base, collection, definition.verbs, definition, definition.groupVersionKind, &paths)
-        self.add("\(base)/{name}", item, definition.verbs, definition, definition.groupVersionKind, &paths)
+        self.add(
+            base,
+            operations: collection,
+            verbs: definition.verbs,
+            definition: definition,
+            kind: definition.groupVersionKind,
+            into: &paths
+        )
+        self.add(
+            "\(base)/{name}",
+            operations: item,
+            verbs: definition.verbs,
+            definition: definition,
+            kind: definition.groupVersionKind,
+            into: &paths
+        )
         if definition.isNamespaced {
             self.add(
                 "\(root)/\(definition.plural)",
-                [collection[0]],
-                definition.verbs,
-                definition,
-                definition.groupVersionKind,
-                &paths
+                operations: [collection[0]],
+                verbs: definition.verbs,
+                definition: definition,
+                kind: definition.groupVersionKind,
+                into: &paths
             )
         }
         for subresource in definition.subresources {
             let operations = item + [Operation(method: "post", action: "post", verb: .create)]
             let path = "\(base)/{name}/\(subresource.name)"
-            self.add(path, operations, subresource.verbs, definition, subresource.kind, &paths, subresource.name)
+            self.add(
+                path,
+                operations: operations,
+                verbs: subresource.verbs,
+                definition: definition,
+                kind: subresource.kind,
+                into: &paths,
+                subresource: subresource.name
+            )
         }
         return paths
     }
 
     private func add(
         _ path: String,
-        _ operations: [Operation],
-        _ verbs: [Verb],
-        _ definition: ResourceDefinition,
-        _ kind: GroupVersionKind,
-        _ paths: inout [(String, JSONValue)],
-        _ subresource: String = ""
+        operations: [Operation],
+        verbs: [Verb],
+        definition: ResourceDefinition,
+        kind: GroupVersionKind,
+        into paths: inout [(String, JSONValue)],
+        subresource: String = ""
     ) {
         var item = JSONObject()
         for operation in operations where verbs.contains(operation.verb) {
-            var described = self.operation(operation, definition, kind)
-            let id = Self.name(of: operation.verb, path, definition, subresource)
+            var described = self.operation(operation, definition: definition, kind: kind)
+            let id = Self.name(of: operation.verb, path: path, definition: definition, subresource: subresource)
             described["operationId"] = .string(id)
             item[operation.method] = .object(described)
         }
@@ -88,9 +110,9 @@ struct OpenAPIPaths {
     /// The `operationId`, used by generated clients: `replaceAppsV1NamespacedDeploymentScale`.
     private static func name(
         of verb: Verb,
-        _ path: String,
-        _ definition: ResourceDefinition,
-        _ subresource: String
+        path: String,
+        definition: ResourceDefinition,
+        subresource: String
     ) -> String {
         let isInNamespace = path.contains("{namespace}")
         let (verb, noun) =
@@ -112,8 +134,8 @@ struct OpenAPIPaths {
 
     private func operation(
         _ operation: Operation,
-        _ definition: ResourceDefinition,
-        _ kind: GroupVersionKind
+        definition: ResourceDefinition,
+        kind: GroupVersionKind
     ) -> JSONObject {
         let isCustom = definition.custom != nil
         let reference = self.schemas.reference(to: kind, of: definition, isList: operation.verb == .list)

@@ -11,19 +11,23 @@ enum CustomBody {
     ) throws -> RequestBody.Decoded {
         let (value, duplicates) = try JSONBody.parseObject(bytes, isYAML: isYAML, definition.kind)
         guard value["kind"] != nil else {
-            throw RequestBody.unrecognized(bytes, definition.kind, "Object 'Kind' is missing in '\(value.text)'")
+            throw RequestBody.unrecognized(
+                bytes,
+                expected: definition.kind,
+                cause: "Object 'Kind' is missing in '\(value.text)'"
+            )
         }
-        return try Self.decode(value, duplicates, of: definition, query)
+        return try Self.decode(value, duplicates: duplicates, of: definition, query: query)
     }
 
     static func decode(
         _ value: JSONValue,
-        _ duplicates: JSONBody.Duplicates,
+        duplicates: JSONBody.Duplicates,
         of definition: ResourceDefinition,
-        _ query: QueryParameters,
+        query: QueryParameters,
         refusal: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
-        let refusal = refusal ?? { Self.unreadable(value, definition, $0) }
+        let refusal = refusal ?? { Self.unreadable(value, definition: definition, cause: $0) }
         guard let custom = definition.custom else { throw StatusError.unknownPath }
         try RequestBody.check(apiVersion: value["apiVersion"]?.string ?? "", against: definition.apiVersion)
         var unknown: [String] = []
@@ -33,16 +37,15 @@ enum CustomBody {
         } catch {
             throw refusal(error.message)
         }
-        return try JSONBody.judge(object, unknown: unknown, duplicates, query, refusal: refusal)
+        return try JSONBody.judge(object, unknown: unknown, duplicates: duplicates, query: query, refusal: refusal)
     }
 
-    private static func unreadable(_ value: JSONValue, _ definition: ResourceDefinition, _ cause: String) -> StatusError
-    {
+    private static func unreadable(_ value: JSONValue, definition: ResourceDefinition, cause: String) -> StatusError {
         RequestBody.unreadable(
             value["kind"]?.string ?? definition.kind,
-            value["apiVersion"]?.string ?? definition.apiVersion,
-            definition.kind,
-            cause
+            apiVersion: value["apiVersion"]?.string ?? definition.apiVersion,
+            expected: definition.kind,
+            cause: cause
         )
     }
 }

@@ -8,7 +8,7 @@ enum DeletionPlan {
     static let foregroundFinalizer = "foregroundDeletion"
 
     /// True if deletion is already pending and the request does not shorten the grace period, making it a no-op.
-    static func isPending(_ object: Message, _ request: DeletionRequest, _ strategy: ResourceStrategy) -> Bool {
+    static func isPending(_ object: Message, request: DeletionRequest, strategy: ResourceStrategy) -> Bool {
         let meta = object.objectMeta
         guard strategy.isDeletedGracefully, meta.deletionTimestamp != nil,
             let pending = meta.deletionGracePeriodSeconds, pending > 0
@@ -19,12 +19,16 @@ enum DeletionPlan {
     /// The change that a deletion makes to an object that is not `isPending`.
     static func change(
         _ object: Message,
-        _ request: DeletionRequest,
-        _ strategy: ResourceStrategy,
+        request: DeletionRequest,
+        strategy: ResourceStrategy,
         now: Instant
     ) -> ResourceStorage.Change {
         if let namespace = object.as(CoreV1.Namespace.self) {
-            return Self.change(namespace, finalizers: Self.finalizers(namespace.metadata, request, strategy), now: now)
+            return Self.change(
+                namespace,
+                finalizers: Self.finalizers(of: namespace.metadata, request: request, strategy: strategy),
+                now: now
+            )
         }
         var object = object
         if var definition = object.as(APIExtensionsV1.CustomResourceDefinition.self) {
@@ -32,8 +36,8 @@ enum DeletionPlan {
             object = definition.underlying
         }
         var meta = object.objectMeta
-        meta.finalizers = Self.finalizers(meta, request, strategy)
-        Self.mark(&meta, grace: Self.gracePeriod(object, request, strategy) ?? 0, now: now)
+        meta.finalizers = Self.finalizers(of: meta, request: request, strategy: strategy)
+        Self.mark(&meta, grace: Self.gracePeriod(of: object, request: request, strategy: strategy) ?? 0, now: now)
         var marked = object
         marked.objectMeta = meta
         // Watchers of a kind that is given time are first told that it is over.
@@ -65,7 +69,7 @@ enum DeletionPlan {
 
     /// The time that an object is given: only pods are, and only those that a kubelet may be running. Nil of kinds that
     /// go at once.
-    static func gracePeriod(_ object: Message, _ request: DeletionRequest, _ strategy: ResourceStrategy) -> Int64? {
+    static func gracePeriod(of object: Message, request: DeletionRequest, strategy: ResourceStrategy) -> Int64? {
         guard strategy.isDeletedGracefully, let pod = object.as(CoreV1.Pod.self) else { return nil }
         if pod.metadata.deletionTimestamp != nil, let wanted = request.gracePeriodSeconds {
             return Self.atLeastShortest(wanted)
@@ -80,9 +84,9 @@ enum DeletionPlan {
 
     /// The finalizers by which the garbage collector deals with the object's dependents.
     private static func finalizers(
-        _ meta: MetaV1.ObjectMeta,
-        _ request: DeletionRequest,
-        _ strategy: ResourceStrategy
+        of meta: MetaV1.ObjectMeta,
+        request: DeletionRequest,
+        strategy: ResourceStrategy
     ) -> [String] {
         guard let standard = strategy.defaultPropagation else { return meta.finalizers }
         let held =

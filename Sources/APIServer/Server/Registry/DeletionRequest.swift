@@ -20,7 +20,7 @@ struct DeletionRequest: Sendable {
         var options = MetaV1.DeleteOptions()
         if !bytes.isEmpty {
             let encoding = try RequestBody.encoding(request)
-            options = MetaV1.DeleteOptions(underlying: try Self.decode(bytes, encoding, request.query))
+            options = MetaV1.DeleteOptions(underlying: try Self.decode(bytes, encoding: encoding, query: request.query))
         } else {
             try Self.read(request.query, into: &options)
         }
@@ -39,16 +39,16 @@ struct DeletionRequest: Sendable {
     /// Clients send the options as `meta.k8s.io/v1`, as `v1`, or in the version of the resource.
     private static func decode(
         _ bytes: [UInt8],
-        _ encoding: Representation.Encoding,
-        _ query: QueryParameters
+        encoding: Representation.Encoding,
+        query: QueryParameters
     ) throws -> Message {
         let schema = MetaV1.DeleteOptions.schema
         guard encoding == .protobuf else {
             guard var value = (try? JSONParser.parse(bytes))?.object else {
-                return try RequestBody.decode(bytes, encoding, as: schema, query).object
+                return try RequestBody.decode(bytes, encoding: encoding, as: schema, query: query).object
             }
             value["apiVersion"] = nil
-            return try JSONBody.decode(.object(value), as: schema, query).object
+            return try JSONBody.decode(.object(value), as: schema, query: query).object
         }
         guard let envelope = StoredEnvelope(bytes) else { return try ProtobufBody.decode(bytes, as: schema) }
         return try Message(schema, protobuf: Array(bytes[envelope.raw]))

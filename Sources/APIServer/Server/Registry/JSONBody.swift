@@ -18,20 +18,21 @@ enum JSONBody {
         _ query: QueryParameters
     ) throws -> RequestBody.Decoded {
         let (value, duplicates) = try Self.parseObject(bytes, isYAML: isYAML, schema.shortName)
-        return try Self.decode(value, duplicates, as: schema, query)
+        return try Self.decode(value, duplicates: duplicates, as: schema, query: query)
     }
 
     /// - Parameter refusal: makes the error of a cause, where that is not the usual one for bodies.
     static func decode(
         _ value: JSONValue,
-        _ duplicates: Duplicates = Duplicates(),
+        duplicates: Duplicates = Duplicates(),
         as schema: MessageSchema,
-        _ query: QueryParameters,
+        query: QueryParameters,
         refusal: ((String) -> StatusError)? = nil
     ) throws -> RequestBody.Decoded {
         let kind = value["kind"]?.string.flatMap { $0.isEmpty ? nil : $0 } ?? schema.shortName
         let apiVersion = value["apiVersion"]?.string ?? schema.apiVersion
-        let refusal = refusal ?? { RequestBody.unreadable(kind, apiVersion, schema.shortName, $0) }
+        let refusal =
+            refusal ?? { RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0) }
         try RequestBody.check(kind, apiVersion, against: schema, refusal: refusal)
         var decoder = MessageJSONDecoder()
         let object: Message
@@ -40,15 +41,21 @@ enum JSONBody {
         } catch {
             throw refusal(error.message)
         }
-        return try Self.judge(object, unknown: decoder.unknownFields, duplicates, query, refusal: refusal)
+        return try Self.judge(
+            object,
+            unknown: decoder.unknownFields,
+            duplicates: duplicates,
+            query: query,
+            refusal: refusal
+        )
     }
 
     /// Treats unknown and duplicate fields as the request wants it.
     static func judge(
         _ object: Message,
         unknown: [String],
-        _ duplicates: Duplicates,
-        _ query: QueryParameters,
+        duplicates: Duplicates,
+        query: QueryParameters,
         refusal: (String) -> StatusError
     ) throws -> RequestBody.Decoded {
         // A field that is unknown and there twice counts as unknown alone.
@@ -80,8 +87,10 @@ enum JSONBody {
         guard case .object = parsed.value else {
             throw RequestBody.unrecognized(
                 bytes,
-                kind,
-                "couldn't get version/kind; json parse error: json: cannot unmarshal \(parsed.value.kindName) into Go "
+                expected: kind,
+                cause:
+                    "couldn't get version/kind; json parse error: "
+                    + "json: cannot unmarshal \(parsed.value.kindName) into Go "
                     + "value of type struct { APIVersion string \"json:\\\"apiVersion,omitempty\\\"\"; "
                     + "Kind string \"json:\\\"kind,omitempty\\\"\" }"
             )
@@ -99,7 +108,7 @@ enum JSONBody {
                 let (value, duplicates) = try YAMLReader.valueWithDuplicates(bytes)
                 return (value, Duplicates(yaml: duplicates))
             } catch {
-                throw RequestBody.unrecognized(bytes, kind, error.message)
+                throw RequestBody.unrecognized(bytes, expected: kind, cause: error.message)
             }
         }
         var parser = JSONParser(bytes)
@@ -107,7 +116,7 @@ enum JSONBody {
             return (try parser.parse(), Duplicates(json: parser.duplicates))
         } catch {
             let cause = "couldn't get version/kind; json parse error: \(error.message)"
-            throw RequestBody.unrecognized(bytes, kind, cause)
+            throw RequestBody.unrecognized(bytes, expected: kind, cause: cause)
         }
     }
 }

@@ -74,10 +74,12 @@ struct ObjectPatch: Sendable {
         _ query: QueryParameters
     ) throws -> RequestBody.Decoded {
         if let definition, definition.custom != nil {
-            return try CustomBody.decode(patched, self.duplicates, of: definition, query) {
+            return try CustomBody.decode(patched, duplicates: self.duplicates, of: definition, query: query) {
                 self.invalid(patched, cause: $0)
             }
         }
-        return try JSONBody.decode(patched, self.duplicates, as: schema, query) { self.invalid(patched, cause: $0) }
+        return try JSONBody.decode(patched, duplicates: self.duplicates, as: schema, query: query) {
+            self.invalid(patched, cause: $0)
+        }
     }
 }

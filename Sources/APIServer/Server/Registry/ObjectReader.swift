@@ -40,10 +40,10 @@ struct ObjectReader: Sendable {
 
     /// - Parameter options: say where to begin; nil: with the first object, as things are now.
     init(
-        _ call: ResourceCall,
-        _ selector: ObjectSelector,
-        _ objects: ResourceStorage,
-        _ options: ListQuery? = nil
+        call: ResourceCall,
+        selector: ObjectSelector,
+        objects: ResourceStorage,
+        options: ListQuery? = nil
     ) {
         let keys = call.codec.keys
         // Tokens count from where the collection begins.

@@ -7,19 +7,19 @@ enum ProtobufBody {
         guard let envelope = StoredEnvelope(bytes) else {
             throw RequestBody.unrecognized(
                 bytes,
-                schema.shortName,
-                "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]"
+                expected: schema.shortName,
+                cause: "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]"
             )
         }
         let kind = envelope.kind.isEmpty ? schema.shortName : envelope.kind
         let apiVersion = envelope.apiVersion.isEmpty ? schema.apiVersion : envelope.apiVersion
         try RequestBody.check(kind, apiVersion, against: schema) {
-            RequestBody.unreadable(kind, apiVersion, schema.shortName, $0)
+            RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0)
         }
         do {
             return try bytes[envelope.raw].withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
         } catch let error as WireError {
-            throw RequestBody.unreadable(kind, apiVersion, schema.shortName, error.message)
+            throw RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: error.message)
         }
     }
 }

@@ -20,7 +20,7 @@ enum RequestBody {
     /// The object of the body; one of `definition` unless the body names another kind that `schemas` knows.
     static func decode(_ request: ServerRequest, as kind: MessageSchema) async throws -> Decoded {
         let encoding = try Self.encoding(request)
-        return try Self.decode(try await request.body(), encoding, as: kind, request.query)
+        return try Self.decode(try await request.body(), encoding: encoding, as: kind, query: request.query)
     }
 
     /// The object of the body, of a resource's kind.
@@ -54,9 +54,9 @@ enum RequestBody {
 
     static func decode(
         _ bytes: [UInt8],
-        _ encoding: Representation.Encoding,
+        encoding: Representation.Encoding,
         as schema: MessageSchema,
-        _ query: QueryParameters
+        query: QueryParameters
     ) throws -> Decoded {
         switch encoding {
         case .protobuf: return Decoded(object: try ProtobufBody.decode(bytes, as: schema), warnings: [])
@@ -102,13 +102,13 @@ enum RequestBody {
     }
 
     /// The refusal of a body of which kind and version are known.
-    static func unreadable(_ kind: String, _ apiVersion: String, _ expected: String, _ cause: String) -> StatusError {
+    static func unreadable(_ kind: String, apiVersion: String, expected: String, cause: String) -> StatusError {
         let version = GroupVersionKind(apiVersion: apiVersion, kind: kind).version
         return .badRequest("\(kind) in version \"\(version)\" cannot be handled as a \(expected): \(cause)")
     }
 
     /// The refusal of a body of which not even the kind is known.
-    static func unrecognized(_ bytes: [UInt8], _ expected: String, _ cause: String) -> StatusError {
+    static func unrecognized(_ bytes: [UInt8], expected: String, cause: String) -> StatusError {
         .badRequest(
             "the object provided is unrecognized (must be of type \(expected)): \(cause) "
                 + "(\(Self.summary(bytes)))"

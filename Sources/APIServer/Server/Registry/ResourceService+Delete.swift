@@ -40,10 +40,10 @@ extension ResourceService {
         do {
             outcome = try await self.objects(of: call)
                 .update(namespace: call.namespace, name: call.name, isDryRun: request.isDryRun) { object in
-                    try Self.check(request, object, call)
-                    guard !DeletionPlan.isPending(object, request, strategy) else { return .none }
+                    try Self.check(request, object: object, in: call)
+                    guard !DeletionPlan.isPending(object, request: request, strategy: strategy) else { return .none }
                     if !isAdmitted { try await self.admitDeletion(of: object, call, request) }
-                    return DeletionPlan.change(object, request, strategy, now: self.clock.now())
+                    return DeletionPlan.change(object, request: request, strategy: strategy, now: self.clock.now())
                 }
         } catch let error as StoreError where error.isOfClosedValue(request) {
             return try await self.deleteClosed(call, request, isAdmitted: isAdmitted)
@@ -100,7 +100,8 @@ extension ResourceService {
         )
         attributes.deletion = request.options
         // The period that the object is given, whether or not the client named it.
-        if let grace = DeletionPlan.gracePeriod(object, request, call.codec.definition.strategy) {
+        if let grace = DeletionPlan.gracePeriod(of: object, request: request, strategy: call.codec.definition.strategy)
+        {
             attributes.deletion.gracePeriodSeconds = grace
         }
         try await self.admission.admit(&attributes)
@@ -108,7 +109,7 @@ extension ResourceService {
     }
 
     /// Refuses a deletion that is meant for another object, or another state of it.
-    static func check(_ request: DeletionRequest, _ object: Message, _ call: ResourceCall) throws {
+    static func check(_ request: DeletionRequest, object: Message, in call: ResourceCall) throws {
         let meta = object.objectMeta
         let properties = [
             ("UID", request.preconditionUID, meta.uid, "deleted and then recreated"),
@@ -145,7 +146,12 @@ extension ResourceService {
     func deleteCollection(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let request = try await DeletionRequest(call.request)
         let options = try ListQuery(call.query)
-        var reader = ObjectReader(call, try ObjectSelector(call), self.objects(of: call), options)
+        var reader = ObjectReader(
+            call: call,
+            selector: try ObjectSelector(call),
+            objects: self.objects(of: call),
+            options: options
+        )
         let page = try await reader.rest()
         var deleted: [Message] = []
         for value in page.items {

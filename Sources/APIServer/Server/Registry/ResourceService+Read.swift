@@ -45,7 +45,12 @@ extension ResourceService {
     /// GET of a collection.
     func list(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
         let options = try ListQuery(call.query)
-        var reader = ObjectReader(call, try ObjectSelector(call), self.objects(of: call), options)
+        var reader = ObjectReader(
+            call: call,
+            selector: try ObjectSelector(call),
+            objects: self.objects(of: call),
+            options: options
+        )
         try await self.requireRevision(options.minimumRevision)
         let list = ListEncoder(encoder: encoder)
         let first = try await reader.next()
@@ -54,6 +59,6 @@ extension ResourceService {
         if reader.isAtEnd || isWhole {
             return encoder.response(try list.encode(try await reader.rest(after: first)))
         }
-        return encoder.response(.pieces(try await ListPieces(list, first, reader)))
+        return encoder.response(.pieces(try await ListPieces(encoder: list, values: first, reader: reader)))
     }
 }

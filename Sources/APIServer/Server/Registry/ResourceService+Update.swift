@@ -64,9 +64,16 @@ extension ResourceService {
                     attempt = nil
                     let edited = try await edit(call.served(old))
                     let object = VersionConversion.convert(edited, to: call.storedSchema)
-                    return try await self.step(from: old, to: object, call, admission, isDryRun: isDryRun, &attempt)
+                    return try await self.step(
+                        from: old,
+                        to: object,
+                        call: call,
+                        admission: admission,
+                        isDryRun: isDryRun,
+                        attempt: &attempt
+                    )
                 }
-            if let attempt, !isDryRun { await self.settle(attempt, outcome, call) }
+            if let attempt, !isDryRun { await self.settle(attempt, outcome: outcome, in: call) }
             // An update that takes the last finalizer off is answered with what it made of the object.
             if case .deleted = outcome, let attempt { return attempt.object }
             return outcome.object
@@ -76,8 +83,7 @@ extension ResourceService {
         }
     }
 
-    private func settle(_ attempt: AdmissionAttributes, _ outcome: ResourceStorage.Updated, _ call: ResourceCall) async
-    {
+    private func settle(_ attempt: AdmissionAttributes, outcome: ResourceStorage.Updated, in call: ResourceCall) async {
         switch outcome {
         case .written: await self.admission.settle(attempt)
         case .unchanged: await self.admission.undo(attempt)
@@ -101,12 +107,12 @@ extension ResourceService {
     private func step(
         from old: Message,
         to sent: Message,
-        _ call: ResourceCall,
-        _ admission: AdmissionChain,
+        call: ResourceCall,
+        admission: AdmissionChain,
         isDryRun: Bool,
-        _ attempt: inout AdmissionAttributes?
+        attempt: inout AdmissionAttributes?
     ) async throws -> ResourceStorage.Change {
-        try Self.checkPreconditions(sent.objectMeta, old.objectMeta, call)
+        try Self.checkPreconditions(of: sent.objectMeta, against: old.objectMeta, in: call)
         var attributes = AdmissionAttributes(operation: .update, call: call, object: sent, old: old, isDryRun: isDryRun)
         self.prepareForUpdate(&attributes.object, from: old, in: call)
         Self.keepTimes(&attributes.object, old)
@@ -158,9 +164,9 @@ extension ResourceService {
     }
 
     private static func checkPreconditions(
-        _ sent: MetaV1.ObjectMeta,
-        _ old: MetaV1.ObjectMeta,
-        _ call: ResourceCall
+        of sent: MetaV1.ObjectMeta,
+        against old: MetaV1.ObjectMeta,
+        in call: ResourceCall
     ) throws {
         if sent.resourceVersion.isEmpty || sent.resourceVersion == "0" {
             guard call.codec.definition.strategy.allowsUnconditionalUpdate else {

@@ -27,7 +27,7 @@ struct ResourceMetricsEndpoint: Sendable {
         guard let representation = Negotiation.choose(request, forms: [.table, .partialMetadata]) else {
             throw Negotiation.refusal(request)
         }
-        try Negotiation.check(representation.form, request, definition)
+        try Negotiation.check(representation.form, of: request, for: definition)
         let selector = try ObjectSelector(request, definition, namespace: info.namespace, name: info.name)
         let known = try await self.collector.known()
         var response = ServerResponse(body: .whole(ByteBuffer()))

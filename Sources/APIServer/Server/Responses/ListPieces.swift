@@ -21,7 +21,7 @@ struct ListPieces: ResponsePieces {
     /// - Parameters:
     ///   - values: the first objects, which the reader has read.
     ///   - reader: reads on after them.
-    init(_ encoder: ListEncoder, _ values: [StoredValue], _ reader: ObjectReader) async throws {
+    init(encoder: ListEncoder, values: [StoredValue], reader: ObjectReader) async throws {
         self.encoder = encoder
         self.reader = reader
         self.values = values

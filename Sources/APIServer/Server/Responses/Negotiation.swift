@@ -39,14 +39,15 @@ enum Negotiation {
         guard let representation = Self.choose(call.request, forms: forms, hasMessage: hasMessage) else {
             throw Self.refusal(call)
         }
-        try Self.check(representation.form, call.request, call.definition)
+        try Self.check(representation.form, of: call.request, for: call.definition)
         return representation
     }
 
     /// Holds the form that was chosen against what is asked for.
     /// - Throws: as Kubernetes answers: 400 where a table shall hold what none does, 406 where the metadata of one
     ///   object is wanted of a list, or a list of one object.
-    static func check(_ form: Representation.Form, _ request: ServerRequest, _ definition: ResourceDefinition) throws {
+    static func check(_ form: Representation.Form, of request: ServerRequest, for definition: ResourceDefinition) throws
+    {
         let isList = request.info.verb == "list"
         switch form {
         case .object: break

@@ -45,7 +45,7 @@ struct APIRouter: Sendable {
         do {
             return try await self.authenticator.authenticate(request, peer: peer)
         } catch {
-            self.audit?.refuse(request, peer, StatusResponse.make(error, for: request))
+            self.audit?.refuse(request, peer: peer, response: StatusResponse.make(error, for: request))
             throw error
         }
     }

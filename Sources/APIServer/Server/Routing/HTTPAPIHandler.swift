@@ -26,7 +26,7 @@ struct HTTPAPIHandler: HTTPHandler {
         let began = ContinuousClock.now
         let labels = self.metrics.begin(apiRequest)
         if !apiRequest.info.isLongRunning || apiRequest.info.verb == "watch" { response.limitStalls() }
-        let answer = await self.answer(apiRequest, request, response)
+        let answer = await self.answer(apiRequest, from: request, to: response)
         defer { if let ticket = answer.ticket { self.router.flow?.leave(ticket) } }
         let audit = apiRequest.notes.audit
         if let audit, apiRequest.info.isLongRunning, answer.status < 400 { self.router.audit?.started(audit, answer) }
@@ -38,10 +38,10 @@ struct HTTPAPIHandler: HTTPHandler {
                 } catch {
                     // The other server could not even begin to answer.
                     sent = StatusResponse.make(error, for: apiRequest)
-                    try await self.send(sent, apiRequest, response)
+                    try await self.send(sent, for: apiRequest, to: response)
                 }
             } else {
-                try await self.send(answer, apiRequest, response)
+                try await self.send(answer, for: apiRequest, to: response)
                 try await response.waitUntilTaken()
             }
         } catch {
@@ -82,8 +82,8 @@ struct HTTPAPIHandler: HTTPHandler {
 
     private func answer(
         _ apiRequest: ServerRequest,
-        _ request: HTTPServerRequest,
-        _ response: HTTPResponseWriter
+        from request: HTTPServerRequest,
+        to response: HTTPResponseWriter
     ) async -> ServerResponse {
         if !apiRequest.info.isLongRunning {
             do {
@@ -103,7 +103,9 @@ struct HTTPAPIHandler: HTTPHandler {
         return headers
     }
 
-    private func send(_ answer: ServerResponse, _ request: ServerRequest, _ response: HTTPResponseWriter) async throws {
+    private func send(_ answer: ServerResponse, for request: ServerRequest, to response: HTTPResponseWriter)
+        async throws
+    {
         var answer = answer
         answer.headers = self.headers(of: answer)
         switch answer.body {
@@ -118,7 +120,7 @@ struct HTTPAPIHandler: HTTPHandler {
             if answer.status != 204 { headers.set("content-length", String(bytes.readableBytes)) }
             let isHead = request.method == "HEAD"
             try await response.respond(status: answer.status, headers: headers, body: isHead ? nil : bytes)
-        case .pieces(let pieces): try await self.send(pieces, answer, request, response)
+        case .pieces(let pieces): try await self.send(pieces, of: answer, for: request, to: response)
         case .stream(_, let write):
             try await response.sendHead(status: answer.status, headers: answer.headers)
             do {
@@ -132,9 +134,9 @@ struct HTTPAPIHandler: HTTPHandler {
 
     private func send(
         _ pieces: any ResponsePieces,
-        _ answer: ServerResponse,
-        _ request: ServerRequest,
-        _ response: HTTPResponseWriter
+        of answer: ServerResponse,
+        for request: ServerRequest,
+        to response: HTTPResponseWriter
     ) async throws {
         var (pieces, headers) = (pieces, answer.headers)
         let isCompressed = ContentCoding.compresses(request)

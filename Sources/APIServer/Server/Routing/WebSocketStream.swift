@@ -20,9 +20,9 @@ struct WebSocketStream: ResponseStream {
     /// - Throws: only before anything was answered.
     static func answer(
         _ request: HTTPServerRequest,
-        _ response: HTTPResponseWriter,
-        _ content: ServerResponse.StreamContent,
-        _ write: @escaping @Sendable (any ResponseStream) async throws -> Void
+        to response: HTTPResponseWriter,
+        content: ServerResponse.StreamContent,
+        write: @escaping @Sendable (any ResponseStream) async throws -> Void
     ) async throws {
         var headers = request.head.headers
         WebSocketToken.remove(from: &headers)
@@ -93,7 +93,7 @@ extension ServerResponse {
         var response = self
         response.status = 101
         response.body = .forwarded {
-            try await WebSocketStream.answer($0, $1, content, write)
+            try await WebSocketStream.answer($0, to: $1, content: content, write: write)
             return 101
         }
         return response

@@ -23,7 +23,7 @@ struct ComponentStatusEndpoint: Sendable {
         guard let representation = Negotiation.choose(request, forms: [.table, .partialMetadata]) else {
             throw Negotiation.refusal(request)
         }
-        try Negotiation.check(representation.form, request, definition)
+        try Negotiation.check(representation.form, of: request, for: definition)
         request.notes.warn("v1 ComponentStatus is deprecated in v1.19+")
         let names = Self.ports.keys.sorted() + [Self.store]
         var response = ServerResponse(body: .whole(ByteBuffer()))

@@ -32,11 +32,11 @@ struct PodBinding: Sendable {
         _ = try await self.service.objects(of: podCall)
             .update(namespace: call.namespace, name: name, isDryRun: isDryRun) { object in
                 try podCall.requireUID(binding.metadata.uid, stored: object.objectMeta.uid)
-                return .write(try self.assign(CoreV1.Pod(underlying: object), binding, name).underlying)
+                return .write(try self.assign(CoreV1.Pod(underlying: object), by: binding, name: name).underlying)
             }
     }
 
-    private func assign(_ pod: CoreV1.Pod, _ binding: CoreV1.Binding, _ name: String) throws -> CoreV1.Pod {
+    private func assign(_ pod: CoreV1.Pod, by binding: CoreV1.Binding, name: String) throws -> CoreV1.Pod {
         func refuse(_ cause: String) -> StatusError {
             .conflict(GroupResource(group: "", resource: "pods/binding"), name, cause)
         }

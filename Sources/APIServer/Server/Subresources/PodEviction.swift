@@ -80,7 +80,7 @@ struct PodEviction: Sendable {
             let now = self.service.clock.now()
             let marked = try await self.service.objects(of: call)
                 .update(namespace: call.namespace, name: call.name) { object in
-                    try ResourceService.check(request, object, call)
+                    try ResourceService.check(request, object: object, in: call)
                     var pod = CoreV1.Pod(underlying: object)
                     Self.announceEviction(&pod.status, now: now)
                     return .write(pod.underlying)

@@ -33,7 +33,7 @@ struct PodLogEndpoint: Sendable {
         }
         let query = flags + values
         if !query.isEmpty { path += "?" + query.joined(separator: "&") }
-        let answer = try await self.open(client, path, node.metadata.name)
+        let answer = try await self.open(client, path: path, node: node.metadata.name)
         guard answer.status == 200 else { throw try await Self.failure(answer) }
         return ServerResponse(
             headers: ["content-type": "text/plain"],
@@ -69,7 +69,7 @@ struct PodLogEndpoint: Sendable {
         }
     }
 
-    private func open(_ client: HTTPClient, _ path: String, _ node: String) async throws -> HTTPClientResponse {
+    private func open(_ client: HTTPClient, path: String, node: String) async throws -> HTTPClientResponse {
         do {
             return try await client.execute(HTTPRequestHead(method: "GET", path: path))
         } catch let error as TransportError {

@@ -21,9 +21,9 @@ struct ReviewEndpoint: Sendable {
             let spec = review.spec
             review.status = try await self.decide(
                 request.user,
-                spec.resourceAttributes,
-                spec.nonResourceAttributes,
-                "SelfSubjectAccessReview"
+                resource: spec.resourceAttributes,
+                path: spec.nonResourceAttributes,
+                kind: "SelfSubjectAccessReview"
             )
             return review.underlying
         case AuthorizationV1.SubjectAccessReview.schema:
@@ -101,14 +101,19 @@ struct ReviewEndpoint: Sendable {
             groups: spec.groups,
             extra: spec.extra.mapValues(\.items)
         )
-        return try await self.decide(user, spec.resourceAttributes, spec.nonResourceAttributes, kind)
+        return try await self.decide(
+            user,
+            resource: spec.resourceAttributes,
+            path: spec.nonResourceAttributes,
+            kind: kind
+        )
     }
 
     private func decide(
         _ user: User,
-        _ resource: AuthorizationV1.ResourceAttributes?,
-        _ path: AuthorizationV1.NonResourceAttributes?,
-        _ kind: String
+        resource: AuthorizationV1.ResourceAttributes?,
+        path: AuthorizationV1.NonResourceAttributes?,
+        kind: String
     ) async throws -> AuthorizationV1.SubjectAccessReviewStatus {
         var question = AuthorizationRequest(user: user, verb: resource?.verb ?? path?.verb ?? "")
         switch (resource, path) {

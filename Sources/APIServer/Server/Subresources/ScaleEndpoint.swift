@@ -6,7 +6,7 @@ internal import Wire
 struct ScaleEndpoint: Sendable {
     let service: ResourceService
 
-    func respond(_ call: ResourceCall, _ verb: Verb, _ representation: Representation) async throws -> ServerResponse {
+    func respond(_ call: ResourceCall, verb: Verb, representation: Representation) async throws -> ServerResponse {
         let encoder = self.service.encoder(call, representation)
         switch verb {
         case .get:

@@ -64,9 +64,13 @@ struct SubresourceRouter: Sendable {
         try WriteQuery.check(call.request)
         switch call.subresource {
         case "status", "finalize", "approval", "ephemeralcontainers", "resize":
-            return try await self.part(call, verb, representation)
+            return try await self.part(call, verb: verb, representation: representation)
         case "scale":
-            return try await ScaleEndpoint(service: self.service).respond(call, verb, representation)
+            return try await ScaleEndpoint(service: self.service).respond(
+                call,
+                verb: verb,
+                representation: representation
+            )
         case "binding":
             let body = try await RequestBody.decode(call.request, as: CoreV1.Binding.schema)
             let asked = CoreV1.Binding(underlying: body.object)
@@ -103,8 +107,8 @@ struct SubresourceRouter: Sendable {
     /// A part of the object that is read and written like the object itself, by rules of its own.
     private func part(
         _ call: ResourceCall,
-        _ verb: Verb,
-        _ representation: Representation
+        verb: Verb,
+        representation: Representation
     ) async throws -> ServerResponse {
         let encoder = self.service.encoder(call, representation)
         switch verb {

@@ -39,7 +39,7 @@ struct WatchSession: Sendable {
         guard wantsState else {
             return Start(cursor: version == 0 ? known : version, marksInitialEnd: false)
         }
-        var reader = ObjectReader(self.call, self.selector, self.objects)
+        var reader = ObjectReader(call: self.call, selector: self.selector, objects: self.objects)
         let values = try await reader.next()
         return Start(
             initial: reader,
@@ -70,7 +70,7 @@ struct WatchSession: Sendable {
     private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
         var (reader, values) = (start.initial, start.values)
         while !values.isEmpty {
-            for value in values { try await self.write(.added, try self.encoder.encode(value), stream) }
+            for value in values { try await self.write(.added, object: try self.encoder.encode(value), to: stream) }
             values = try await reader?.next() ?? []
         }
     }
@@ -161,7 +161,7 @@ struct WatchSession: Sendable {
                 "kubernetes.io/initial-events-list-blueprint": Base64.encode(self.blueprint()),
             ]
         }
-        try await self.write(.bookmark, try self.encoder.encode(object), stream)
+        try await self.write(.bookmark, object: try self.encoder.encode(object), to: stream)
     }
 
     /// An empty list of what is watched, which clients fill with the initial events.
@@ -180,10 +180,10 @@ struct WatchSession: Sendable {
         let current = try await self.objects.store.currentRevision()
         let error = StatusError.expired("too old resource version: \(revision) (\(current))")
         let plain = Representation(encoding: self.encoding)
-        try await self.write(.error, MessageBytes.encode(error.status.underlying, plain), stream)
+        try await self.write(.error, object: MessageBytes.encode(error.status.underlying, plain), to: stream)
     }
 
-    private mutating func write(_ type: WatchEventType, _ object: [UInt8], _ stream: any ResponseStream) async throws {
+    private mutating func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
         let frame = WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
         try await self.write(frame, stream)
     }

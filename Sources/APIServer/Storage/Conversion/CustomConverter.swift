@@ -62,7 +62,7 @@ struct CustomConverter: Sendable {
             throw StatusError(.unknown, "conversion webhook for \(kind) failed: \(cause)")
         }
         for (place, object) in zip(places, converted) {
-            result[place] = try Self.checked(object, parsed[place], apiVersion, kind)
+            result[place] = try Self.checked(object, original: parsed[place], apiVersion: apiVersion, kind: kind)
         }
         return result
     }
@@ -122,9 +122,9 @@ struct CustomConverter: Sendable {
     /// The converted object as it would be stored. Its metadata may differ in labels and annotations only.
     private static func checked(
         _ object: JSONValue,
-        _ original: JSONValue,
-        _ apiVersion: String,
-        _ kind: GroupVersionKind
+        original: JSONValue,
+        apiVersion: String,
+        kind: GroupVersionKind
     ) throws -> [UInt8] {
         func fail(_ text: String) -> StatusError {
             .internalError("conversion webhook for \(kind) returned invalid converted object: \(text)")

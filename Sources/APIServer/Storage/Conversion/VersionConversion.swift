@@ -42,13 +42,13 @@ enum VersionConversion {
         let names = Dictionary(names, uniquingKeysWith: { first, _ in first })
         for entry in object.setFields {
             guard let json = object.schema.field(number: Int(entry.number))?.json else { continue }
-            result[json: names[json] ?? json] = Self.adopt(entry.value, schema, names[json] ?? json)
+            result[json: names[json] ?? json] = Self.adopt(entry.value, as: schema, name: names[json] ?? json)
         }
         return result
     }
 
     /// The series of the two event versions are messages of their own with equal fields.
-    private static func adopt(_ value: Value, _ schema: MessageSchema, _ name: String) -> Value {
+    private static func adopt(_ value: Value, as schema: MessageSchema, name: String) -> Value {
         guard case .message(let inner) = value, let target = schema.field(json: name)?.message,
             target != inner.schema
         else { return value }

@@ -47,7 +47,7 @@ final class EncryptionAtRest: Sendable {
         (self.changes, self.changed) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         let changed = self.changed
         let plugins = try configuration.plugins.map { settings in
-            try Self.provider(settings, clock, logger, makeUID) { changed.yield() }
+            try Self.provider(settings, clock: clock, logger: logger, makeUID: makeUID) { changed.yield() }
         }
         let rules = EncryptionRules(configuration, resources: resources, plugins: plugins)
         self.current = Replaceable(Current(rules: rules, plugins: plugins))
@@ -56,9 +56,9 @@ final class EncryptionAtRest: Sendable {
 
     private static func provider(
         _ settings: KMSPlugin.Settings,
-        _ clock: any WallClock,
-        _ logger: Logger,
-        _ makeUID: @escaping @Sendable () -> String,
+        clock: any WallClock,
+        logger: Logger,
+        makeUID: @escaping @Sendable () -> String,
         didRotate: @escaping @Sendable () -> Void
     ) throws -> KMSProvider {
         let plugin = try KMSPlugin(settings, logger: logger)
@@ -96,7 +96,9 @@ final class EncryptionAtRest: Sendable {
                 continue
             }
             let changed = self.changed
-            let plugin = try Self.provider(settings, self.clock, self.logger, self.makeUID) { changed.yield() }
+            let plugin = try Self.provider(settings, clock: self.clock, logger: self.logger, makeUID: self.makeUID) {
+                changed.yield()
+            }
             plugins.append(plugin)
             guard let problem = await plugin.check() else { continue }
             await plugin.shutdown()

@@ -101,7 +101,7 @@ struct ResourceStorage: Sendable {
         case delete(Message)
     }
 
-    private func step(_ change: Change, of current: Message, _ known: StoredValue, _ isDryRun: Bool) -> Step {
+    private func step(_ change: Change, of current: Message, known: StoredValue, isDryRun: Bool) -> Step {
         switch change {
         case .none: return .nothing(.success(.unchanged(current)))
         case .write(let object):
@@ -127,7 +127,7 @@ struct ResourceStorage: Sendable {
             let current = try self.codec.decode(known)
             let step: Step
             do {
-                step = self.step(try await change(current), of: current, known, isDryRun)
+                step = self.step(try await change(current), of: current, known: known, isDryRun: isDryRun)
             } catch {
                 step = .nothing(.failure(error))
             }

@@ -52,7 +52,7 @@ final class APIBenchServer {
             guard self.process.isRunning else {
                 throw BenchError(message: "the server stopped with status \(self.process.terminationStatus)")
             }
-            if (try? await target.send("GET", "/readyz")) != nil { return target }
+            if (try? await target.send("GET", path: "/readyz")) != nil { return target }
             try await Task.sleep(for: .milliseconds(20))
         }
         throw BenchError(message: "the server did not answer within 30 seconds")

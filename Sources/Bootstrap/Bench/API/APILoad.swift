@@ -18,8 +18,8 @@ struct APILoad: Sendable {
     private static let deletesMax = 20_000
 
     func prepare() async throws {
-        for (path, body) in APIObjects.setup { try await self.target.send("POST", path, body) }
-        try await self.target.send("POST", APIObjects.configMaps, APIObjects.configMap("read"))
+        for (path, body) in APIObjects.setup { try await self.target.send("POST", path: path, body: body) }
+        try await self.target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap("read"))
     }
 
     func run(_ row: APIRow) async throws -> APIResult {
@@ -30,13 +30,13 @@ struct APILoad: Sendable {
                 { step in
                     let name = "create-\(row.clients)-\(client)-\(step)"
                     let body = APIObjects.configMap(name)
-                    try await target.send("POST", APIObjects.configMaps, body, client: client)
+                    try await target.send("POST", path: APIObjects.configMaps, body: body, client: client)
                 }
             }
         case .get(let form):
             let path = APIObjects.configMaps + "/read"
             return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path, accept: form, client: client) }
+                { _ in try await target.send("GET", path: path, accept: form, client: client) }
             }
         case .update: return try await self.changes(row, "PUT")
         case .patch: return try await self.changes(row, "PATCH")
@@ -44,25 +44,30 @@ struct APILoad: Sendable {
         case .list(let form, let query):
             try await self.makePods()
             return try await self.measure(row) { client in
-                { _ in try await target.send("GET", APIObjects.pods + query, accept: form, client: client) }
+                { _ in try await target.send("GET", path: APIObjects.pods + query, accept: form, client: client) }
             }
         case .listLarge:
             try await Self.spread(over: 10, count: APIObjects.largeCount) { number, client in
-                try await target.send("POST", APIObjects.large, APIObjects.large("large-\(number)"), client: client)
+                try await target.send(
+                    "POST",
+                    path: APIObjects.large,
+                    body: APIObjects.large("large-\(number)"),
+                    client: client
+                )
             }
             return try await self.measure(row) { client in
-                { _ in try await target.send("GET", APIObjects.large, client: client) }
+                { _ in try await target.send("GET", path: APIObjects.large, client: client) }
             }
         case .discovery(let ofAll):
             let (path, form) = ofAll ? ("/apis", APIForm.discovery) : ("/apis/apps/v1", .json)
             return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path, accept: form, client: client) }
+                { _ in try await target.send("GET", path: path, accept: form, client: client) }
             }
         case .custom(let isList):
             try await self.makeCustomObjects()
             let path = APIObjects.customObjects + (isList ? "" : "/c-0")
             return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path, accept: .json, client: client) }
+                { _ in try await target.send("GET", path: path, accept: .json, client: client) }
             }
         case .watchAll, .watchOwnNode: return try await WatchFanOut(load: self).run(row)
         }
@@ -72,15 +77,20 @@ struct APILoad: Sendable {
         let target = self.target
         return try await self.measure(row) { client in
             let name = "\(row.name)-\(row.clients)-\(client)"
-            try await target.send("POST", APIObjects.configMaps, APIObjects.configMap(name))
+            try await target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap(name))
             let path = "\(APIObjects.configMaps)/\(name)"
             return { step in
                 if method == "PUT" {
-                    try await target.send("PUT", path, APIObjects.configMap(name, revision: step + 1), client: client)
+                    try await target.send(
+                        "PUT",
+                        path: path,
+                        body: APIObjects.configMap(name, revision: step + 1),
+                        client: client
+                    )
                 } else {
                     let patch = Array(#"{"data":{"revision":"\#(step + 1)"}}"#.utf8)
                     let type = "application/strategic-merge-patch+json"
-                    try await target.send("PATCH", path, patch, type: type, client: client)
+                    try await target.send("PATCH", path: path, body: patch, type: type, client: client)
                 }
             }
         }
@@ -92,12 +102,12 @@ struct APILoad: Sendable {
         let each = max(min(Self.deletesMax, 2_000 * row.clients) / row.clients, 1)
         try await Self.spread(over: 50, count: each * row.clients) { number, client in
             let name = "delete-\(row.clients)-\(number / each)-\(number % each)"
-            try await target.send("POST", APIObjects.configMaps, APIObjects.configMap(name), client: client)
+            try await target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap(name), client: client)
         }
         return try await self.measure(row, stepsMax: each) { client in
             { step in
                 let path = "\(APIObjects.configMaps)/delete-\(row.clients)-\(client)-\(step)"
-                try await target.send("DELETE", path, client: client)
+                try await target.send("DELETE", path: path, client: client)
             }
         }
     }
@@ -106,18 +116,18 @@ struct APILoad: Sendable {
     private func makeCustomObjects() async throws {
         let (target, json) = (self.target, APIForm.json.rawValue)
         let last = "\(APIObjects.customObjects)/c-\(APIObjects.customCount - 1)"
-        if (try? await target.send("GET", last, accept: .json)) != nil { return }
+        if (try? await target.send("GET", path: last, accept: .json)) != nil { return }
         let (definitions, definition) = APIObjects.customDefinition
-        try await target.send("POST", definitions, definition, type: json, accept: .json)
+        try await target.send("POST", path: definitions, body: definition, type: json, accept: .json)
         let clock = ContinuousClock()
         let end = clock.now + .seconds(10)
-        while (try? await target.send("GET", APIObjects.customObjects, accept: .json)) == nil, clock.now < end {
+        while (try? await target.send("GET", path: APIObjects.customObjects, accept: .json)) == nil, clock.now < end {
             try await clock.sleep(for: .milliseconds(20))
         }
         try await Self.spread(over: 50, count: APIObjects.customCount) { number, client in
             let object = APIObjects.custom("c-\(number)")
             let path = APIObjects.customObjects
-            try await target.send("POST", path, object, type: json, accept: .json, client: client)
+            try await target.send("POST", path: path, body: object, type: json, accept: .json, client: client)
         }
     }
 
@@ -125,13 +135,13 @@ struct APILoad: Sendable {
     private func makePods() async throws {
         let target = self.target
         let last = "\(APIObjects.pods)/listed-\(self.podCount - 1)"
-        if (try? await target.send("GET", last)) != nil { return }
+        if (try? await target.send("GET", path: last)) != nil { return }
         try await Self.spread(over: 50, count: self.podCount - 1) { number, client in
             let pod = APIObjects.pod("listed-\(number)", bytes: APIObjects.podBytes)
-            try await target.send("POST", APIObjects.pods, pod, client: client)
+            try await target.send("POST", path: APIObjects.pods, body: pod, client: client)
         }
         let pod = APIObjects.pod("listed-\(self.podCount - 1)", bytes: APIObjects.podBytes)
-        try await target.send("POST", APIObjects.pods, pod)
+        try await target.send("POST", path: APIObjects.pods, body: pod)
     }
 
     /// Does `count` things, several at a time.

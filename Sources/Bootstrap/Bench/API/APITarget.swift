@@ -29,8 +29,8 @@ struct APITarget: Sendable {
     @discardableResult
     func send(
         _ method: String,
-        _ path: String,
-        _ body: [UInt8]? = nil,
+        path: String,
+        body: [UInt8]? = nil,
         type: String = APIForm.protobuf.rawValue,
         accept: APIForm = .protobuf,
         client number: Int = 0

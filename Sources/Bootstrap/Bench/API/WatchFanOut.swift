@@ -25,16 +25,23 @@ struct WatchFanOut: Sendable {
             for (number, body) in bodies.enumerated() {
                 let expected = isOwn ? (number < events ? 1 : 0) : events
                 guard expected > 0 else { continue }
-                group.addTask { try await Self.read(body, expected, place: isOwn ? number : nil, times) }
+                group.addTask {
+                    try await Self.read(body, expected: expected, place: isOwn ? number : nil, times: times)
+                }
             }
             for number in 0..<events {
                 times.began.withLock { $0.append(.now) }
                 if isOwn {
                     let pod = APIObjects.pod("own-\(number)", node: "node-\(number)", bytes: 1_024)
-                    try await target.send("POST", APIObjects.pods, pod, client: number)
+                    try await target.send("POST", path: APIObjects.pods, body: pod, client: number)
                 } else {
                     let name = "seen-\(watchers)-\(number)"
-                    try await target.send("POST", APIObjects.configMaps, APIObjects.configMap(name), client: number)
+                    try await target.send(
+                        "POST",
+                        path: APIObjects.configMaps,
+                        body: APIObjects.configMap(name),
+                        client: number
+                    )
                 }
             }
             try await group.waitForAll()
@@ -60,7 +67,7 @@ struct WatchFanOut: Sendable {
         return opened.withLock { bodies in (0..<row.clients).compactMap { bodies[$0] } }
     }
 
-    private static func read(_ body: HTTPBody, _ expected: Int, place: Int?, _ times: Times) async throws {
+    private static func read(_ body: HTTPBody, expected: Int, place: Int?, times: Times) async throws {
         var counter = WatchFrameCounter()
         var noted = 0
         while counter.count < expected {

@@ -27,7 +27,7 @@ struct NodeBench {
                 }
                 runtimes.append(try NodeRuntime(program, in: directory, logger: self.logger))
             }
-            try await self.compare(runtimes, directory, report)
+            try await self.compare(runtimes, directory: directory, report: report)
         } catch {
             for runtime in runtimes { await runtime.remove() }
             try? Files.removeTree(directory)
@@ -40,8 +40,8 @@ struct NodeBench {
 
     private func compare(
         _ runtimes: [NodeRuntime],
-        _ directory: String,
-        _ report: @Sendable (String) -> Void
+        directory: String,
+        report: @Sendable (String) -> Void
     ) async throws {
         let image = try await self.makeImage(in: directory + "/image", NodeRuntime.image)
         var results: [NodeResult] = []

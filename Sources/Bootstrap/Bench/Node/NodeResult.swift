@@ -38,14 +38,14 @@ struct NodeResult {
             report(row.title)
             for result in results { report("  \(result.name): \(result[keyPath: row.samples].summary)") }
             for share in [0.5, 0.99] {
-                self.ratio(results, "p\(Int(share * 100))", report) {
+                self.ratio(results, title: "p\(Int(share * 100))", report: report) {
                     $0[keyPath: row.samples].percentile(share).seconds
                 }
             }
         }
         report("processor time of a pod's life")
         for result in results { report("  \(result.name): \(result.processorOfLife.millisecondsText)") }
-        self.ratio(results, "time", report) { $0.processorOfLife.seconds }
+        self.ratio(results, title: "time", report: report) { $0.processorOfLife.seconds }
         report("\(results.last?.together.count ?? 0) pods at once, CRI alone")
         for result in results {
             report(
@@ -55,18 +55,18 @@ struct NodeResult {
                     + "\(result.anonymousBytes.mebibytesText) anonymous"
             )
         }
-        self.ratio(results, "time", report) { $0.together.duration.seconds }
-        self.ratio(results, "shim", report) { Double($0.shimBytes) }
-        self.ratio(results, "runtime", report) { Double($0.residentBytes) }
+        self.ratio(results, title: "time", report: report) { $0.together.duration.seconds }
+        self.ratio(results, title: "shim", report: report) { Double($0.shimBytes) }
+        self.ratio(results, title: "runtime", report: report) { Double($0.residentBytes) }
     }
 
     private var processorOfLife: Duration { self.processor / max(self.lives, 1) }
 
     private static func ratio(
         _ results: [NodeResult],
-        _ what: String,
-        _ report: (String) -> Void,
-        _ value: (NodeResult) -> Double
+        title what: String,
+        report: (String) -> Void,
+        value: (NodeResult) -> Double
     ) {
         guard results.count == 2, value(results[0]) > 0 else { return }
         let ratio = String(format: "%.2f", value(results[1]) / value(results[0]))

@@ -11,7 +11,7 @@ struct SilentNode {
     func report() async throws {
         let nodes: ObjectList<CoreV1.Node> = try await self.client.list()
         for node in nodes.items {
-            try await self.write(CoreV1.Node.self, namespace: nil, node.metadata.name) { node in
+            try await self.write(CoreV1.Node.self, namespace: nil, name: node.metadata.name) { node in
                 for index in node.status.conditions.indices {
                     node.status.conditions[index].status = "Unknown"
                     node.status.conditions[index].reason = "NodeStatusUnknown"
@@ -21,7 +21,7 @@ struct SilentNode {
         }
         let pods: ObjectList<CoreV1.Pod> = try await self.client.list()
         for pod in pods.items {
-            try await self.write(CoreV1.Pod.self, namespace: pod.metadata.namespace, pod.metadata.name) { pod in
+            try await self.write(CoreV1.Pod.self, namespace: pod.metadata.namespace, name: pod.metadata.name) { pod in
                 for index in pod.status.conditions.indices where pod.status.conditions[index].type == "Ready" {
                     pod.status.conditions[index].status = "False"
                 }
@@ -33,8 +33,8 @@ struct SilentNode {
     private func write<T: TypedMessage>(
         _ type: T.Type,
         namespace: String?,
-        _ name: String,
-        _ change: (inout T) -> Void
+        name: String,
+        change: (inout T) -> Void
     ) async throws {
         while true {
             var object: T = try await self.client.get(namespace: namespace, name: name)

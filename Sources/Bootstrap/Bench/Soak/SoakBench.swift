@@ -28,7 +28,7 @@ struct SoakBench {
             try await cluster.addSampleImage()
             let signs = try VitalSigns(cluster)
             try await signs.begin(image: cluster.sampleImage)
-            let failures = try await bench.soak(cluster, signs, report)
+            let failures = try await bench.soak(cluster, signs: signs, report: report)
             let held = try await signs.end()
             return (held, failures + held.failures)
         }
@@ -36,8 +36,8 @@ struct SoakBench {
 
     private func soak(
         _ cluster: BenchCluster,
-        _ signs: VitalSigns,
-        _ report: @escaping @Sendable (String) -> Void
+        signs: VitalSigns,
+        report: @escaping @Sendable (String) -> Void
     ) async throws -> [String] {
         let load = try ProcessorLoad(processes: self.busyProcesses, limit: self.duration + .seconds(120))
         defer { load.stop() }
@@ -65,7 +65,7 @@ struct SoakBench {
             try await ContinuousClock().sleep(until: next)
             if pods.alive < Self.aliveMax {
                 index += 1
-                Self.create("soak-\(index)", image: cluster.sampleImage, pods, client)
+                Self.create("soak-\(index)", image: cluster.sampleImage, pods: pods, client: client)
             } else {
                 late += 1
             }
@@ -97,7 +97,7 @@ struct SoakBench {
         return failures
     }
 
-    private static func create(_ name: String, image: String, _ pods: SoakPods, _ client: KubernetesClient) {
+    private static func create(_ name: String, image: String, pods: SoakPods, client: KubernetesClient) {
         // With a grace the object stays until nothing of the pod does, so that what still ends is counted, too.
         let pod = PodLatency.pod(name, namespace: "default", image: image, graceSeconds: 1)
         pods.created(name)

@@ -19,7 +19,7 @@ struct FailoverTrial {
             let leader = try await self.leader()
             let survivors = self.cluster.processes.indices.filter { $0 != leader }
             let clients = survivors.map { self.cluster.target.client($0, spread: true) }
-            let (duration, acknowledged) = try await self.killWhileWriting(leader, clients, round)
+            let (duration, acknowledged) = try await self.killWhileWriting(leader, clients: clients, round: round)
             durations.append(duration)
             written += acknowledged
             let found = try await clients[0].call(
@@ -56,8 +56,8 @@ struct FailoverTrial {
     /// Returns how long no write went through, and how many writes before it did.
     private func killWhileWriting(
         _ leader: Int,
-        _ clients: [GRPCClient],
-        _ round: Int
+        clients: [GRPCClient],
+        round: Int
     ) async throws -> (Duration, acknowledged: Int) {
         let acknowledged = Reached(0)
         return try await withThrowingTaskGroup(of: Void.self) { group in

@@ -12,9 +12,9 @@ struct StoreBench: Sendable {
     /// - Returns: the last target's results, and how many rows failed.
     func run(
         _ rows: [StoreRow],
-        _ targets: [StoreTarget],
+        targets: [StoreTarget],
         plaintext: [StoreResult] = [],
-        _ report: @Sendable (String) -> Void
+        report: @Sendable (String) -> Void
     ) async throws -> (results: [StoreResult], failures: Int) {
         if rows.contains(where: \.readsStored) {
             for target in targets { try await self.load(target).prepare() }

@@ -57,7 +57,11 @@ struct StoreBenchCommand: AsyncParsableCommand {
         let target = try self.target(endpoints, logger)
         // How the servers stand is not this program's doing, so all rows but those of clusters make sense.
         let sensible = rows.filter { $0.setup == .single || $0.setup == target.setup }
-        let (_, failures) = try await bench.run(sensible.filter { wanted.contains($0.name) }, [target], Self.report)
+        let (_, failures) = try await bench.run(
+            sensible.filter { wanted.contains($0.name) },
+            targets: [target],
+            report: Self.report
+        )
         await target.shutdown()
         if failures > 0 { throw BenchError(message: "\(failures) rows failed") }
     }

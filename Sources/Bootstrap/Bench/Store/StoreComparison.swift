@@ -29,7 +29,12 @@ struct StoreComparison {
             guard !rows.isEmpty else { continue }
             var clusters: [StoreCluster] = []
             for program in StoreServers.Program.allCases { clusters.append(try await servers.start(program, setup)) }
-            let outcome = try await self.bench.run(rows, clusters.map(\.target), plaintext: plaintext, report)
+            let outcome = try await self.bench.run(
+                rows,
+                targets: clusters.map(\.target),
+                plaintext: plaintext,
+                report: report
+            )
             if setup == .single { plaintext = outcome.results }
             failures += outcome.failures
             for cluster in clusters { await cluster.stop() }

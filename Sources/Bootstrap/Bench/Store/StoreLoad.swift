@@ -49,21 +49,30 @@ struct StoreLoad: Sendable {
             let streams = try await self.keepAliveStreams(row.clients)
             return try await self.measure(row) { client in { _ in try await streams[client]() } }
         case .guardedPut: return try await self.measure(row) { try await self.guardedPut(row, $0) }
-        case .put: return try await self.repeatCall(row, Etcd.KVService.put.path, self.puts(row))
-        case .get: return try await self.repeatCall(row, Etcd.KVService.range.path, self.gets(isSerializable: false))
+        case .put: return try await self.repeatCall(row, path: Etcd.KVService.put.path, requests: self.puts(row))
+        case .get:
+            return try await self.repeatCall(
+                row,
+                path: Etcd.KVService.range.path,
+                requests: self.gets(isSerializable: false)
+            )
         case .serializableGet:
-            return try await self.repeatCall(row, Etcd.KVService.range.path, self.gets(isSerializable: true))
+            return try await self.repeatCall(
+                row,
+                path: Etcd.KVService.range.path,
+                requests: self.gets(isSerializable: true)
+            )
         case .range:
             return try await self.repeatCall(
                 row,
-                Etcd.KVService.range.path,
-                [StoreRequests.list("list", limit: 0).protobuf()]
+                path: Etcd.KVService.range.path,
+                requests: [StoreRequests.list("list", limit: 0).protobuf()]
             )
         case .page:
             return try await self.repeatCall(
                 row,
-                Etcd.KVService.range.path,
-                [StoreRequests.list("list", limit: Self.pageKeys).protobuf()]
+                path: Etcd.KVService.range.path,
+                requests: [StoreRequests.list("list", limit: Self.pageKeys).protobuf()]
             )
         case .mixed: return try await self.mixed(row)
         }
@@ -84,7 +93,7 @@ struct StoreLoad: Sendable {
         }
     }
 
-    private func repeatCall(_ row: StoreRow, _ path: String, _ requests: [[UInt8]]) async throws -> StoreResult {
+    private func repeatCall(_ row: StoreRow, path: String, requests: [[UInt8]]) async throws -> StoreResult {
         try await self.measure(row) { number in
             let client = self.target.client(number, spread: row.setup == .members)
             return { step in
@@ -172,15 +181,15 @@ struct StoreLoad: Sendable {
             return parts
         }
         let values = parts.flatMap(\.self)
-        return self.result(row, operations: values.count, values, since: start, usedBefore)
+        return self.result(row, operations: values.count, latencies: values, since: start, usedBefore: usedBefore)
     }
 
     func result(
         _ row: StoreRow,
         operations: Int,
-        _ latencies: [Duration],
+        latencies: [Duration],
         since start: ContinuousClock.Instant,
-        _ usedBefore: Duration
+        usedBefore: Duration
     ) -> StoreResult {
         let elapsed = ContinuousClock.now - start
         let meters = self.target.meters

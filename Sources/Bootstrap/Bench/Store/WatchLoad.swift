@@ -24,11 +24,17 @@ struct WatchLoad: Sendable {
         var latencies: [Duration] = []
         let watchers = streams
         while clock.now < start + self.load.duration, latencies.count < self.load.operationsMax ?? .max {
-            latencies += try await Self.round(watchers.map(\.reader), clock) {
+            latencies += try await Self.round(watchers.map(\.reader), clock: clock) {
                 _ = try await writer.call(path: Etcd.KVService.put.path, encoded: put)
             }
         }
-        let result = self.load.result(row, operations: latencies.count, latencies, since: start, usedBefore)
+        let result = self.load.result(
+            row,
+            operations: latencies.count,
+            latencies: latencies,
+            since: start,
+            usedBefore: usedBefore
+        )
         for stream in streams { try await stream.writer.finish() }
         return result
     }
@@ -36,8 +42,8 @@ struct WatchLoad: Sendable {
     /// One write, and every watcher's answer to it.
     private static func round(
         _ readers: [RPCReader<[UInt8]>],
-        _ clock: ContinuousClock,
-        _ write: @escaping @Sendable () async throws -> Void
+        clock: ContinuousClock,
+        write: @escaping @Sendable () async throws -> Void
     ) async throws -> [Duration] {
         let start = clock.now
         return try await withThrowingTaskGroup(of: Duration?.self) { group in

@@ -63,7 +63,7 @@ struct APIServerCommand: AsyncParsableCommand {
         configuration.features = try self.features.gates()
         let settings = configuration
         try await ComponentRun.supervised("apiserver", logger: logger, following: files) {
-            try await self.withStore(files, logger) { store in
+            try await self.withStore(files, logger: logger) { store in
                 try await APIServer(configuration: settings, store: store, logger: logger).run()
             }
         }
@@ -78,7 +78,7 @@ struct APIServerCommand: AsyncParsableCommand {
     /// Opens the store, and closes it however `body` ends.
     private func withStore(
         _ files: CertificateFiles,
-        _ logger: Logger,
+        logger: Logger,
         _ body: @escaping @Sendable (any KeyValueStore) async throws -> Void
     ) async throws {
         if let directory = self.dataDir {

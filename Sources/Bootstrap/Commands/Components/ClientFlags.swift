@@ -9,7 +9,7 @@ struct ClientFlags: ParsableArguments {
     @Option(help: "Kubeconfig with the API server's address and this component's credentials.")
     var kubeconfig: String
 
-    func client(_ component: String, _ files: CertificateFiles, _ logger: Logger) throws -> KubernetesClient {
+    func client(_ component: String, files: CertificateFiles, logger: Logger) throws -> KubernetesClient {
         try KubernetesClient(self.configuration(component, files), logger: logger)
     }
 

@@ -37,7 +37,7 @@ struct DNSCommand: AsyncParsableCommand {
         configuration.resolverPath = self.resolvConf
         let server = DNSServer(
             configuration: configuration,
-            client: try self.clientFlags.client("dns", files, logger),
+            client: try self.clientFlags.client("dns", files: files, logger: logger),
             clock: SystemWallClock(),
             seed: .random(in: 0...UInt64.max),
             logger: logger

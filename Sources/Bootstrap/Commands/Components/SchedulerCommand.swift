@@ -11,7 +11,7 @@ struct SchedulerCommand: AsyncParsableCommand {
     func run() async throws {
         let logger = self.logging.logger()
         let files = CertificateFiles(logger)
-        let client = try self.clientFlags.client("scheduler", files, logger)
+        let client = try self.clientFlags.client("scheduler", files: files, logger: logger)
         var configuration = Scheduler.Configuration(
             client: client,
             seed: .random(in: 0...UInt64.max),

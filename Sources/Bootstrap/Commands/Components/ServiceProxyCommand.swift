@@ -25,7 +25,7 @@ struct ServiceProxyCommand: AsyncParsableCommand {
         configuration.tableName = self.table
         let proxy = ServiceProxy(
             configuration: configuration,
-            client: try self.clientFlags.client("proxy", files, logger),
+            client: try self.clientFlags.client("proxy", files: files, logger: logger),
             clock: SystemWallClock(),
             seed: .random(in: 0...UInt64.max),
             logger: logger

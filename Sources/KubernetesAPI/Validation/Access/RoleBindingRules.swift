@@ -28,7 +28,7 @@ enum RoleBindingRules {
         }
         if !kinds.contains(role.kind) { errors.append(.notSupported(path.child("kind"), role.kind, kinds)) }
         if role.name.isEmpty { return errors + [.required(path.child("name"))] }
-        return errors + Check.name(role.name, path.child("name"), NameRules.pathSegment)
+        return errors + Check.name(role.name, at: path.child("name"), rule: NameRules.pathSegment)
     }
 
     /// - Parameter isNamespaced: whether the binding has a namespace, which then is that of the accounts without one.
@@ -39,7 +39,7 @@ enum RoleBindingRules {
             switch subject.kind {
             case "ServiceAccount":
                 if !subject.name.isEmpty {
-                    errors += Check.name(subject.name, path.child("name"), NameRules.dnsSubdomain)
+                    errors += Check.name(subject.name, at: path.child("name"), rule: NameRules.dnsSubdomain)
                 }
                 if !subject.apiGroup.isEmpty {
                     errors.append(.notSupported(path.child("apiGroup"), subject.apiGroup, [""]))

@@ -83,8 +83,8 @@ enum SigningRequestRules {
             let isFinal = Self.decisions.contains(condition.type) || condition.type == "Failed"
             errors += Check.oneOf(
                 condition.status,
-                isFinal ? ["True"] : ["False", "True", "Unknown"],
-                path.child("status")
+                supported: isFinal ? ["True"] : ["False", "True", "Unknown"],
+                at: path.child("status")
             )
             if Self.decisions.contains(where: { $0 != condition.type && seen.contains($0) }),
                 Self.decisions.contains(condition.type)

@@ -10,7 +10,7 @@ enum AdmissionBindingRules {
             let path: FieldPath = "spec"
             var errors = Check.required(spec.policyName, path.child("policyName"))
             if errors.isEmpty {
-                errors += Check.name(spec.policyName, path.child("policyName"), NameRules.dnsSubdomain)
+                errors += Check.name(spec.policyName, at: path.child("policyName"), rule: NameRules.dnsSubdomain)
             }
             if let params = spec.paramRef { errors += Self.errors(params, path.child("paramRef")) }
             if let resources = spec.matchResources {
@@ -24,7 +24,7 @@ enum AdmissionBindingRules {
         let both = "name and selector are mutually exclusive"
         var errors: [FieldError] = []
         if !params.name.isEmpty {
-            errors += Check.name(params.name, path.child("name"), NameRules.pathSegment)
+            errors += Check.name(params.name, at: path.child("name"), rule: NameRules.pathSegment)
             if params.selector != nil { errors.append(.forbidden(path.child("name"), both)) }
         }
         if let selector = params.selector {
@@ -34,7 +34,7 @@ enum AdmissionBindingRules {
             errors.append(.required(path, "one of name or selector must be specified"))
         }
         let place = path.child("parameterNotFoundAction")
-        return errors + Check.oneOf(params.parameterNotFoundAction ?? "", ["Deny", "Allow"], place)
+        return errors + Check.oneOf(params.parameterNotFoundAction ?? "", supported: ["Deny", "Allow"], at: place)
     }
 
     private static func errors(_ actions: [String], _ path: FieldPath) -> [FieldError] {

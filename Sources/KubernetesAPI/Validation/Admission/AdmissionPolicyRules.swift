@@ -22,8 +22,8 @@ enum AdmissionPolicyRules {
         let hasParams = spec.paramKind != nil
         var errors = Check.oneOf(
             spec.failurePolicy ?? "",
-            MatchResourceRules.failurePolicies,
-            path.child("failurePolicy")
+            supported: MatchResourceRules.failurePolicies,
+            at: path.child("failurePolicy")
         )
         if let kind = spec.paramKind { errors += Self.errors(kind, path.child("paramKind")) }
         let matchPath = path.child("matchConstraints")
@@ -37,16 +37,17 @@ enum AdmissionPolicyRules {
         errors += MatchConditionRules.errors(spec.matchConditions, hasParams: hasParams, conditionPath)
         var compiler = AdmissionCompiler(params: hasParams ? .dyn : nil, hasVariables: !spec.variables.isEmpty)
         for (index, variable) in spec.variables.enumerated() {
-            errors += Self.errors(variable, &compiler, path.child("variables").index(index))
+            errors += Self.errors(in: variable, compiler: &compiler, at: path.child("variables").index(index))
         }
         if spec.validations.isEmpty, spec.auditAnnotations.isEmpty {
             let detail = "validations or auditAnnotations must contain at least one item"
             return errors + ["validations", "auditAnnotations"].map { .required(path.child($0), detail) }
         }
         for (index, validation) in spec.validations.enumerated() {
-            errors += Self.errors(validation, compiler, path.child("validations").index(index))
+            errors += Self.errors(in: validation, compiler: compiler, at: path.child("validations").index(index))
         }
-        return errors + Self.errors(spec.auditAnnotations, of: name, compiler, path.child("auditAnnotations"))
+        return errors
+            + Self.errors(in: spec.auditAnnotations, of: name, compiler: compiler, at: path.child("auditAnnotations"))
     }
 
     private static func errors(_ kind: AdmissionRegistrationV1.ParamKind, _ path: FieldPath) -> [FieldError] {
@@ -58,12 +59,14 @@ enum AdmissionPolicyRules {
         } else if parts.count > 2 {
             errors.append(.invalid(place, kind.apiVersion, "unexpected GroupVersion string: \(kind.apiVersion)"))
         } else {
-            if parts.count == 2, !parts[0].isEmpty { errors += Check.name(parts[0], place, NameRules.dnsSubdomain) }
+            if parts.count == 2, !parts[0].isEmpty {
+                errors += Check.name(parts[0], at: place, rule: NameRules.dnsSubdomain)
+            }
             let version = parts.last ?? ""
             if version.isEmpty {
                 errors.append(.invalid(place, kind.apiVersion, "version must be specified"))
             } else {
-                errors += Check.name(version, place, NameRules.dns1035Label)
+                errors += Check.name(version, at: place, rule: NameRules.dns1035Label)
             }
         }
         if kind.kind.isEmpty { return errors + [.required(path.child("kind"))] }
@@ -75,9 +78,9 @@ enum AdmissionPolicyRules {
     }
 
     private static func errors(
-        _ variable: AdmissionRegistrationV1.Variable,
-        _ compiler: inout AdmissionCompiler,
-        _ path: FieldPath
+        in variable: AdmissionRegistrationV1.Variable,
+        compiler: inout AdmissionCompiler,
+        at path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
         if variable.name.trimmed.isEmpty {
@@ -98,9 +101,9 @@ enum AdmissionPolicyRules {
     }
 
     private static func errors(
-        _ validation: AdmissionRegistrationV1.Validation,
-        _ compiler: AdmissionCompiler,
-        _ path: FieldPath
+        in validation: AdmissionRegistrationV1.Validation,
+        compiler: AdmissionCompiler,
+        at path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
         let place = path.child("expression")
@@ -136,10 +139,10 @@ enum AdmissionPolicyRules {
     }
 
     private static func errors(
-        _ annotations: [AdmissionRegistrationV1.AuditAnnotation],
+        in annotations: [AdmissionRegistrationV1.AuditAnnotation],
         of name: String,
-        _ compiler: AdmissionCompiler,
-        _ path: FieldPath
+        compiler: AdmissionCompiler,
+        at path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
         if annotations.count > Self.annotationsMax {
@@ -152,15 +155,19 @@ enum AdmissionPolicyRules {
             if name.isEmpty {
                 errors.append(.invalid(key, annotation.key, "requires metadata.name be non-empty"))
             } else {
-                errors += Check.name("\(name)/\(annotation.key)", key, NameRules.qualifiedName)
+                errors += Check.name("\(name)/\(annotation.key)", at: key, rule: NameRules.qualifiedName)
             }
-            errors += Self.errors(annotation.valueExpression, compiler, path.index(index).child("valueExpression"))
+            errors += Self.errors(
+                in: annotation.valueExpression,
+                compiler: compiler,
+                at: path.index(index).child("valueExpression")
+            )
             if !keys.insert(annotation.key).inserted { errors.append(.duplicate(key, .string(annotation.key))) }
         }
         return errors
     }
 
-    private static func errors(_ text: String, _ compiler: AdmissionCompiler, _ path: FieldPath) -> [FieldError] {
+    private static func errors(in text: String, compiler: AdmissionCompiler, at path: FieldPath) -> [FieldError] {
         let expression = text.trimmed
         if expression.isEmpty { return [.required(path, "valueExpression is not specified")] }
         if expression.utf8.count > Self.annotationExpressionMax {

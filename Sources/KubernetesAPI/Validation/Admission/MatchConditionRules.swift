@@ -31,7 +31,7 @@ enum MatchConditionRules {
             if condition.name.isEmpty {
                 errors.append(.required(place.child("name")))
             } else {
-                errors += Check.name(condition.name, place.child("name"), NameRules.qualifiedName)
+                errors += Check.name(condition.name, at: place.child("name"), rule: NameRules.qualifiedName)
                 if !names.insert(condition.name).inserted {
                     errors.append(.duplicate(place.child("name"), .string(condition.name)))
                 }

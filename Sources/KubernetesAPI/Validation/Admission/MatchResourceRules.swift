@@ -8,7 +8,11 @@ enum MatchResourceRules {
     private static let scopes = ["*", "Cluster", "Namespaced"]
 
     static func errors(_ resources: AdmissionRegistrationV1.MatchResources, _ path: FieldPath) -> [FieldError] {
-        var errors = Check.oneOf(resources.matchPolicy ?? "", Self.matchPolicies, path.child("matchPolicy"))
+        var errors = Check.oneOf(
+            resources.matchPolicy ?? "",
+            supported: Self.matchPolicies,
+            at: path.child("matchPolicy")
+        )
         for (name, selector) in [
             ("namespaceSelector", resources.namespaceSelector), ("objectSelector", resources.objectSelector),
         ] {
@@ -30,7 +34,7 @@ enum MatchResourceRules {
         var names: Set<String> = []
         for (index, name) in rule.resourceNames.enumerated() {
             let place = path.child("resourceNames").index(index)
-            errors += Check.name(name, place, NameRules.pathSegment)
+            errors += Check.name(name, at: place, rule: NameRules.pathSegment)
             if !names.insert(name).inserted { errors.append(.duplicate(place, .string(name))) }
         }
         return errors + Self.errors(rule.ruleWithOperations, path)
@@ -48,8 +52,13 @@ enum MatchResourceRules {
         for (index, operation) in rule.operations.enumerated() where !Self.operations.contains(operation) {
             errors.append(.notSupported(place.index(index), operation, Self.operations))
         }
-        errors += Self.wildcard(rule.rule.apiGroups, "API groups", path.child("apiGroups"))
-        errors += Self.wildcard(rule.rule.apiVersions, "API versions", path.child("apiVersions"), isEmptyBad: true)
+        errors += Self.wildcard(rule.rule.apiGroups, noun: "API groups", at: path.child("apiGroups"))
+        errors += Self.wildcard(
+            rule.rule.apiVersions,
+            noun: "API versions",
+            at: path.child("apiVersions"),
+            isEmptyBad: true
+        )
         errors += Self.resources(rule.rule.resources, path.child("resources"))
         if let scope = rule.rule.scope, !Self.scopes.contains(scope) {
             errors.append(.notSupported(path.child("scope"), scope, Self.scopes))
@@ -59,8 +68,8 @@ enum MatchResourceRules {
 
     private static func wildcard(
         _ values: [String],
-        _ what: String,
-        _ path: FieldPath,
+        noun what: String,
+        at path: FieldPath,
         isEmptyBad: Bool = false
     ) -> [FieldError] {
         var errors: [FieldError] = []

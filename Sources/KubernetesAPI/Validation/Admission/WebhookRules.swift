@@ -82,24 +82,24 @@ enum WebhookRules {
         for (index, rule) in hook.rules.enumerated() {
             errors += MatchResourceRules.errors(rule, path.child("rules").index(index))
         }
-        func supported(_ name: String, _ value: String?, _ values: [String]) {
+        func supported(_ name: String, value: String?, values: [String]) {
             guard let value, !values.contains(value) else { return }
             errors.append(.notSupported(path.child(name), value, values))
         }
-        supported("failurePolicy", hook.failurePolicy, MatchResourceRules.failurePolicies)
-        supported("matchPolicy", hook.matchPolicy, MatchResourceRules.matchPolicies)
+        supported("failurePolicy", value: hook.failurePolicy, values: MatchResourceRules.failurePolicies)
+        supported("matchPolicy", value: hook.matchPolicy, values: MatchResourceRules.matchPolicies)
         let effects = ["None", "NoneOnDryRun"]
         if hook.sideEffects == nil {
             let detail = "must specify one of \(effects.joined(separator: ", "))"
             errors.append(.required(path.child("sideEffects"), detail))
         }
-        supported("sideEffects", hook.sideEffects, effects)
+        supported("sideEffects", value: hook.sideEffects, values: effects)
         if let timeout = hook.timeoutSeconds, !(1...30).contains(timeout) {
             let detail = "the timeout value must be between 1 and 30 seconds"
             errors.append(.invalid(path.child("timeoutSeconds"), .integer(timeout), detail))
         }
         for (name, selector) in hook.selectors { errors += Check.selector(selector, path.child(name)) }
-        supported("reinvocationPolicy", hook.reinvocationPolicy, ["IfNeeded", "Never"])
+        supported("reinvocationPolicy", value: hook.reinvocationPolicy, values: ["IfNeeded", "Never"])
         let service = hook.client.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
         errors += WebhookClientRules.errors(url: hook.client.url, service: service, path.child("clientConfig"))
         return errors
@@ -108,7 +108,7 @@ enum WebhookRules {
 
     private static func nameErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         if name.isEmpty { return [.required(path)] }
-        let errors = Check.name(name, path, NameRules.dnsSubdomain)
+        let errors = Check.name(name, at: path, rule: NameRules.dnsSubdomain)
         if !errors.isEmpty { return errors }
         guard name.split(separator: ".").count < 3 else { return [] }
         return [.invalid(path, name, "should be a domain with at least three segments separated by dots")]
@@ -125,7 +125,7 @@ enum WebhookRules {
                 errors.append(.invalid(path.index(index), version, "duplicate version"))
                 continue
             }
-            errors += Check.name(version, path.index(index), NameRules.dns1035Label)
+            errors += Check.name(version, at: path.index(index), rule: NameRules.dns1035Label)
         }
         if !versions.contains(where: Self.reviewVersions.contains) {
             let value = BadValue.raw(GoSyntax.list(versions))

@@ -10,13 +10,13 @@ enum ConfigMapRules {
             var errors: [FieldError] = []
             for key in map.data.keys.sorted() {
                 let place = FieldPath("data").key(key)
-                errors += Check.name(key, place, NameRules.configMapKey)
+                errors += Check.name(key, at: place, rule: NameRules.configMapKey)
                 if map.binaryData[key] != nil {
                     errors.append(.invalid(place, key, "duplicate of key present in binaryData"))
                 }
             }
             for key in map.binaryData.keys.sorted() {
-                errors += Check.name(key, FieldPath("binaryData").key(key), NameRules.configMapKey)
+                errors += Check.name(key, at: FieldPath("binaryData").key(key), rule: NameRules.configMapKey)
             }
             let text = map.data.values.reduce(0) { $0 + $1.utf8.count }
             let bytes = map.binaryData.values.reduce(text) { $0 + $1.count }

@@ -24,6 +24,7 @@ enum NamespaceRules {
     }
 
     private static func errors(ofFinalizer name: String, _ path: FieldPath) -> [FieldError] {
-        Check.name(name, path, NameRules.qualifiedName) + ObjectMetaRules.prefixErrors(ofFinalizer: name, path)
+        Check.name(name, at: path, rule: NameRules.qualifiedName)
+            + ObjectMetaRules.prefixErrors(ofFinalizer: name, path)
     }
 }

@@ -42,12 +42,12 @@ enum NodeRules {
         var seen: Set<String> = []
         return taints.enumerated().flatMap { index, taint -> [FieldError] in
             let place = path.index(index)
-            var errors = Check.name(taint.key, place.child("key"), NameRules.qualifiedName)
+            var errors = Check.name(taint.key, at: place.child("key"), rule: NameRules.qualifiedName)
             let messages = NameRules.labelValue(taint.value)
             if !messages.isEmpty {
                 errors.append(.invalid(place.child("value"), taint.value, messages.joined(separator: ";")))
             }
-            errors += Check.oneOf(taint.effect, Self.effects, place.child("effect"))
+            errors += Check.oneOf(taint.effect, supported: Self.effects, at: place.child("effect"))
             if !seen.insert("\(taint.key)/\(taint.effect)").inserted {
                 let texts = [("Key", taint.key), ("Value", taint.value), ("Effect", taint.effect)]
                 let fields = texts.map { "\($0):\(GoSyntax.quoted($1)), " }.joined()

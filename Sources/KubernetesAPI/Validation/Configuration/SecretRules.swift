@@ -13,7 +13,7 @@ enum SecretRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Secret.self) { secret in
             var errors = secret.data.keys.sorted().flatMap { key in
-                Check.name(key, FieldPath("data").key(key), NameRules.configMapKey)
+                Check.name(key, at: FieldPath("data").key(key), rule: NameRules.configMapKey)
             }
             if secret.data.values.reduce(0, { $0 + $1.count }) > ConfigMapRules.bytesMax {
                 errors.append(.tooLong("data", max: ConfigMapRules.bytesMax))

@@ -57,7 +57,7 @@ enum EventRules {
             errors.append(Self.misplaced(namespace))
         }
         errors += Check.required(event.reportingComponent, "reportingComponent")
-        errors += Check.name(event.reportingComponent, "reportingComponent", NameRules.qualifiedName)
+        errors += Check.name(event.reportingComponent, at: "reportingComponent", rule: NameRules.qualifiedName)
         for (field, text) in [
             ("reportingInstance", event.reportingInstance), ("action", event.action), ("reason", event.reason),
         ] {

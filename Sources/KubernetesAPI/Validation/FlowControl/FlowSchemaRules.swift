@@ -14,7 +14,7 @@ enum FlowSchemaRules {
         table.always(FlowControlV1.FlowSchema.self) { schema in
             let path: FieldPath = "spec"
             let spec = schema.spec
-            var errors = Self.precedenceErrors(spec.matchingPrecedence, schema.metadata.name, path)
+            var errors = Self.precedenceErrors(in: spec.matchingPrecedence, name: schema.metadata.name, at: path)
             let methods = ["ByNamespace", "ByUser"]
             if let method = spec.distinguisherMethod?.type, !methods.contains(method) {
                 let value = BadValue.raw("flowcontrol.FlowDistinguisherMethod{Type:\(GoSyntax.quoted(method))}")
@@ -25,12 +25,12 @@ enum FlowSchemaRules {
             errors +=
                 level.isEmpty
                 ? [.required(place, "must reference a priority level")]
-                : Check.name(level, place, NameRules.dnsSubdomain)
+                : Check.name(level, at: place, rule: NameRules.dnsSubdomain)
             return errors + spec.rules.enumerated().flatMap { Self.errors($1, path.child("rules").index($0)) }
         }
     }
 
-    private static func precedenceErrors(_ precedence: Int32, _ name: String, _ path: FieldPath) -> [FieldError] {
+    private static func precedenceErrors(in precedence: Int32, name: String, at path: FieldPath) -> [FieldError] {
         let detail: String
         switch precedence {
         case ..<1: detail = "must be a positive value"

@@ -25,11 +25,11 @@ enum FlowSubjectRules {
         if account.name.isEmpty {
             errors.append(.required(name))
         } else if account.name != "*" {
-            errors += Check.name(account.name, name, NameRules.dnsSubdomain)
+            errors += Check.name(account.name, at: name, rule: NameRules.dnsSubdomain)
         }
         return errors
             + (account.namespace.isEmpty
                 ? [.required(namespace, "must specify namespace for service account")]
-                : Check.name(account.namespace, namespace, NameRules.dnsLabel))
+                : Check.name(account.namespace, at: namespace, rule: NameRules.dnsLabel))
     }
 }

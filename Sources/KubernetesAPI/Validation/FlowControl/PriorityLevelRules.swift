@@ -81,23 +81,25 @@ enum PriorityLevelRules {
 
     private static func errors(_ queuing: FlowControlV1.QueuingConfiguration, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        func refuse(_ field: String, _ value: Int32, _ detail: String) {
+        func refuse(_ field: String, value: Int32, detail: String) {
             errors.append(.invalid(path.child(field), .integer(value), detail))
         }
         let (queues, hand) = (queuing.queues, queuing.handSize)
-        if queuing.queueLengthLimit <= 0 { refuse("queueLengthLimit", queuing.queueLengthLimit, "must be positive") }
+        if queuing.queueLengthLimit <= 0 {
+            refuse("queueLengthLimit", value: queuing.queueLengthLimit, detail: "must be positive")
+        }
         if queues <= 0 {
-            refuse("queues", queues, "must be positive")
+            refuse("queues", value: queues, detail: "must be positive")
         } else if queues > Self.queuesMax {
-            refuse("queues", queues, "must not be greater than \(Self.queuesMax)")
+            refuse("queues", value: queues, detail: "must not be greater than \(Self.queuesMax)")
         }
         if hand <= 0 {
-            refuse("handSize", hand, "must be positive")
+            refuse("handSize", value: hand, detail: "must be positive")
         } else if hand > queues {
-            refuse("handSize", hand, "should not be greater than queues (\(queues))")
+            refuse("handSize", value: hand, detail: "should not be greater than queues (\(queues))")
         } else if (log2(Double(queues)) * Double(hand)).rounded(.up) > Double(Self.hashBits) {
             let needed = "required entropy bits of deckSize \(queues) and handSize \(hand)"
-            refuse("handSize", hand, "\(needed) should not be greater than \(Self.hashBits)")
+            refuse("handSize", value: hand, detail: "\(needed) should not be greater than \(Self.hashBits)")
         }
         return errors
     }

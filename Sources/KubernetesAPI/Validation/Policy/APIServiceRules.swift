@@ -26,9 +26,9 @@ enum APIServiceRules {
                 errors.append(.required("spec.group", detail))
             }
         } else {
-            errors += Check.name(spec.group, "spec.group", NameRules.dnsSubdomain)
+            errors += Check.name(spec.group, at: "spec.group", rule: NameRules.dnsSubdomain)
         }
-        return errors + Check.name(spec.version, "spec.version", NameRules.dns1035Label)
+        return errors + Check.name(spec.version, at: "spec.version", rule: NameRules.dns1035Label)
     }
 
     private static func priorities(_ spec: APIRegistrationV1.APIServiceSpec) -> [FieldError] {

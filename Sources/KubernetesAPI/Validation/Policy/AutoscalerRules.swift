@@ -37,7 +37,7 @@ enum AutoscalerRules {
     static func errors(_ reference: AutoscalingV2.CrossVersionObjectReference, _ path: FieldPath) -> [FieldError] {
         [("kind", reference.kind), ("name", reference.name)].flatMap { field, value in
             let place = path.child(field)
-            return value.isEmpty ? [.required(place)] : Check.name(value, place, NameRules.pathSegment)
+            return value.isEmpty ? [.required(place)] : Check.name(value, at: place, rule: NameRules.pathSegment)
         }
     }
 

@@ -23,7 +23,7 @@ enum DefinitionRules {
                     errors.append(.invalid(path.child("group"), spec.group, detail))
                 }
             }
-            errors += Check.oneOf(spec.scope, ["Cluster", "Namespaced"], path.child("scope"))
+            errors += Check.oneOf(spec.scope, supported: ["Cluster", "Namespaced"], at: path.child("scope"))
             errors += Self.versions(definition, path.child("versions"))
             errors += Self.names(spec.names, path.child("names"))
             errors += Self.parts(spec) { part, version, place in part.errors(version, place) }.shared
@@ -153,8 +153,8 @@ enum DefinitionRules {
     /// per version.
     private static func parts(
         _ spec: APIExtensionsV1.CustomResourceDefinitionSpec,
-        _ parts: [DefinitionVersionRules.Part] = DefinitionVersionRules.parts,
-        _ errors: (DefinitionVersionRules.Part, DefinitionVersionRules.Version, FieldPath) -> [FieldError]
+        parts: [DefinitionVersionRules.Part] = DefinitionVersionRules.parts,
+        errors: (DefinitionVersionRules.Part, DefinitionVersionRules.Version, FieldPath) -> [FieldError]
     ) -> (shared: [FieldError], own: [[FieldError]]) {
         let versions = spec.versions
         var shared: [FieldError] = []
@@ -179,7 +179,7 @@ enum DefinitionRules {
         from old: APIExtensionsV1.CustomResourceDefinition?
     ) -> [FieldError] {
         let schema = DefinitionVersionRules.parts.filter { $0.name == "validation" }
-        let errors = Self.parts(definition.spec, schema) { _, version, place in
+        let errors = Self.parts(definition.spec, parts: schema) { _, version, place in
             let before = old?.spec.versions.first { $0.name == version.name }
             return DefinitionVersionRules.costs(version, place, from: before)
         }

@@ -45,13 +45,13 @@ enum MetricRules {
     private static func errors(_ source: AutoscalingV2.ObjectMetricSource, _ path: FieldPath) -> [FieldError] {
         AutoscalerRules.errors(source.describedObject, path.child("describedObject"))
             + Self.errors(source.metric, path.child("metric")) + Self.errors(source.target, path.child("target"))
-            + Self.valueErrors(source.target, "must set either a target value or averageValue", path)
+            + Self.valueErrors(in: source.target, detail: "must set either a target value or averageValue", at: path)
     }
 
     private static func errors(_ source: AutoscalingV2.ExternalMetricSource, _ path: FieldPath) -> [FieldError] {
         var errors = Self.errors(source.metric, path.child("metric")) + Self.errors(source.target, path.child("target"))
         let missing = "must set either a target value for metric or a per-pod target"
-        errors += Self.valueErrors(source.target, missing, path)
+        errors += Self.valueErrors(in: source.target, detail: missing, at: path)
         if source.target.value != nil, source.target.averageValue != nil {
             let detail = "may not set both a target value for metric and a per-pod target"
             errors.append(.forbidden(path.child("target").child("value"), detail))
@@ -83,20 +83,20 @@ enum MetricRules {
         errors +=
             source.container.isEmpty
             ? [.required(container, "must specify a container")]
-            : Check.name(source.container, container, NameRules.dnsLabel)
+            : Check.name(source.container, at: container, rule: NameRules.dnsLabel)
         return errors + Self.utilizationErrors(source.target, path.child("target"))
     }
 
     private static func errors(_ metric: AutoscalingV2.MetricIdentifier, _ path: FieldPath) -> [FieldError] {
         let place = path.child("name")
         if metric.name.isEmpty { return [.required(place, "must specify a metric name")] }
-        return Check.name(metric.name, place, NameRules.pathSegment)
+        return Check.name(metric.name, at: place, rule: NameRules.pathSegment)
     }
 
     private static func valueErrors(
-        _ target: AutoscalingV2.MetricTarget,
-        _ detail: String,
-        _ path: FieldPath
+        in target: AutoscalingV2.MetricTarget,
+        detail: String,
+        at path: FieldPath
     ) -> [FieldError] {
         guard target.value == nil, target.averageValue == nil else { return [] }
         return [.required(path.child("target").child("averageValue"), detail)]

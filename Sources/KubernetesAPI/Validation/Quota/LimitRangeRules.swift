@@ -17,7 +17,7 @@ enum LimitRangeRules {
     }
 
     private static func typeErrors(_ type: String, _ path: FieldPath) -> [FieldError] {
-        let errors = Check.name(type, path, NameRules.qualifiedName)
+        let errors = Check.name(type, at: path, rule: NameRules.qualifiedName)
         guard errors.isEmpty, !type.contains("/"), !Self.types.contains(type) else { return errors }
         return [.invalid(path, type, "must be a standard limit type or fully qualified")]
     }
@@ -46,31 +46,37 @@ enum LimitRangeRules {
         errors += names(limit.maxLimitRequestRatio, "maxLimitRequestRatio")
         var all = Set(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
         if limit.type != "Pod" { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
-        return errors + all.sorted().flatMap { Self.amountErrors(limit, $0, path) }
+        return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
     }
 
     /// The amounts of one resource must fit each other.
     private static func amountErrors(
-        _ limit: CoreV1.LimitRangeItem,
-        _ name: String,
-        _ path: FieldPath
+        in limit: CoreV1.LimitRangeItem,
+        name: String,
+        at path: FieldPath
     ) -> [FieldError] {
         let isPod = limit.type == "Pod"
         let (min, max) = (limit.min[name]?.amount, limit.max[name]?.amount)
         let standard = isPod ? nil : limit.default[name]?.amount
         let request = isPod ? nil : limit.defaultRequest[name]?.amount
         var errors: [FieldError] = []
-        func compare(_ low: Quantity?, _ lowName: String, _ high: Quantity?, _ highName: String, _ field: String) {
+        func compare(
+            _ low: Quantity?,
+            named lowName: String,
+            with high: Quantity?,
+            named highName: String,
+            field: String
+        ) {
             guard let low, let high, low > high else { return }
             let shown = field == "min" || field == "default" && lowName == "min" ? low : request ?? high
             let detail = "\(lowName) value \(low) is greater than \(highName) value \(high)"
             errors.append(.invalid(path.child(field).key(name), shown.description, detail))
         }
-        compare(min, "min", max, "max", "min")
-        compare(min, "min", request, "default request", "defaultRequest")
-        compare(request, "default request", max, "max", "defaultRequest")
-        compare(request, "default request", standard, "default limit", "defaultRequest")
-        compare(min, "min", standard, "default", "default")
+        compare(min, named: "min", with: max, named: "max", field: "min")
+        compare(min, named: "min", with: request, named: "default request", field: "defaultRequest")
+        compare(request, named: "default request", with: max, named: "max", field: "defaultRequest")
+        compare(request, named: "default request", with: standard, named: "default limit", field: "defaultRequest")
+        compare(min, named: "min", with: standard, named: "default", field: "default")
         if let standard, let max, standard > max {
             let detail = "default value \(standard) is greater than max value \(max)"
             errors.append(.invalid(path.child("default").key(name), max.description, detail))

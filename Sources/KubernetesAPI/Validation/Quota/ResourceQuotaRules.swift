@@ -40,7 +40,7 @@ enum ResourceQuotaRules {
         }
         guard let selector = spec.scopeSelector else { return errors }
         let place = path.child("scopeSelector").child("matchExpressions")
-        for requirement in selector.matchExpressions { errors += Self.errors(requirement, names, place) }
+        for requirement in selector.matchExpressions { errors += Self.errors(in: requirement, names: names, at: place) }
         if Self.isContradictory(selector.matchExpressions.map(\.scopeName)) {
             errors.append(.invalid(place, shown, "conflicting scopes"))
         }
@@ -48,9 +48,9 @@ enum ResourceQuotaRules {
     }
 
     private static func errors(
-        _ requirement: CoreV1.ScopedResourceSelectorRequirement,
-        _ names: [String],
-        _ path: FieldPath
+        in requirement: CoreV1.ScopedResourceSelectorRequirement,
+        names: [String],
+        at path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
         let scope = requirement.scopeName

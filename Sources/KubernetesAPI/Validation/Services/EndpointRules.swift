@@ -9,8 +9,8 @@ enum EndpointRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(DiscoveryV1.EndpointSlice.self) { slice in
-            var errors = Check.oneOf(slice.addressType, ["FQDN", "IPv4", "IPv6"], "addressType")
-            errors += Self.errors(slice.endpoints, slice.addressType, "endpoints")
+            var errors = Check.oneOf(slice.addressType, supported: ["FQDN", "IPv4", "IPv6"], at: "addressType")
+            errors += Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
             return errors + Self.errors(slice.ports, "ports")
         }
         table.always(CoreV1.Endpoints.self) { endpoints in
@@ -21,9 +21,9 @@ enum EndpointRules {
     }
 
     private static func errors(
-        _ endpoints: [DiscoveryV1.Endpoint],
-        _ type: String,
-        _ path: FieldPath
+        in endpoints: [DiscoveryV1.Endpoint],
+        type: String,
+        at path: FieldPath
     ) -> [FieldError] {
         if endpoints.count > Self.endpointsMax {
             return [.tooMany(path, count: endpoints.count, max: Self.endpointsMax)]
@@ -35,7 +35,7 @@ enum EndpointRules {
                 return [.tooMany(place, count: endpoint.addresses.count, max: Self.addressesMax)]
             }
             return endpoint.addresses.enumerated().flatMap { addressIndex, address in
-                Self.errors(address, type, place.index(addressIndex))
+                Self.errors(in: address, type: type, at: place.index(addressIndex))
             } + Self.nameErrors(endpoint, path.index(index))
         }
     }
@@ -46,16 +46,16 @@ enum EndpointRules {
         }
         return Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
             + Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
-            + Check.unique(zones) + zones.flatMap { Check.name($0.value, $0.path, NameRules.labelValue) }
+            + Check.unique(zones) + zones.flatMap { Check.name($0.value, at: $0.path, rule: NameRules.labelValue) }
     }
 
-    private static func errors(_ address: String, _ type: String, _ path: FieldPath) -> [FieldError] {
+    private static func errors(in address: String, type: String, at path: FieldPath) -> [FieldError] {
         switch type {
         case "IPv4", "IPv6":
             (IPAddress(address)?.isIPv4 == (type == "IPv4")
                 ? [] : [.invalid(path, address, "must be a valid \(type) address")])
                 + Check.nonSpecialAddress(address, path)
-        case "FQDN": Check.name(address, path, NameRules.dnsSubdomain)
+        case "FQDN": Check.name(address, at: path, rule: NameRules.dnsSubdomain)
         default: []
         }
     }
@@ -66,7 +66,7 @@ enum EndpointRules {
         return ports.enumerated().flatMap { index, port -> [FieldError] in
             let place = path.index(index)
             let name = port.name ?? ""
-            var errors = name.isEmpty ? [] : Check.name(name, place.child("name"), NameRules.dnsLabel)
+            var errors = name.isEmpty ? [] : Check.name(name, at: place.child("name"), rule: NameRules.dnsLabel)
             if !names.insert(name).inserted { errors.append(.duplicate(place.child("name"), .string(name))) }
             return errors + Check.oneOf(ifSet: port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
                 + Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
@@ -92,7 +92,7 @@ enum EndpointRules {
             if port.name.isEmpty, subset.ports.count > 1 { errors.append(.required(place.child("name"))) }
             errors += Check.name(unlessEmpty: port.name, place.child("name"), NameRules.dnsLabel)
             errors += Check.portNumber(port.port, place.child("port"))
-            errors += Check.oneOf(port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+            errors += Check.oneOf(port.protocol, supported: ["SCTP", "TCP", "UDP"], at: place.child("protocol"))
             errors += Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
         }
         return errors

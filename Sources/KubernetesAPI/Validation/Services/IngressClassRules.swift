@@ -23,19 +23,19 @@ enum IngressClassRules {
     ) -> [FieldError] {
         var errors: [FieldError] = []
         if let group = parameters.apiGroup {
-            errors += Check.name(group, path.child("apiGroup"), NameRules.dnsSubdomain)
+            errors += Check.name(group, at: path.child("apiGroup"), rule: NameRules.dnsSubdomain)
         }
         for (field, value) in [("kind", parameters.kind), ("name", parameters.name)] {
             let place = path.child(field)
             errors +=
                 value.isEmpty
-                ? [.required(place, "\(field) is required")] : Check.name(value, place, NameRules.pathSegment)
+                ? [.required(place, "\(field) is required")] : Check.name(value, at: place, rule: NameRules.pathSegment)
         }
         let place = path.child("namespace")
         switch (parameters.scope, parameters.namespace) {
         case (nil, _): errors.append(.required(path.child("scope")))
         case ("Namespace", nil): errors.append(.required(place, "`parameters.scope` is set to 'Namespace'"))
-        case ("Namespace", let namespace?): errors += Check.name(namespace, place, NameRules.dnsLabel)
+        case ("Namespace", let namespace?): errors += Check.name(namespace, at: place, rule: NameRules.dnsLabel)
         case ("Cluster", nil): break
         case ("Cluster", _): errors.append(.forbidden(place, "`parameters.scope` is set to 'Cluster'"))
         case (let scope?, _): errors.append(.notSupported(path.child("scope"), scope, ["Cluster", "Namespace"]))

@@ -37,7 +37,7 @@ enum IngressRules {
             }
         }
         if let name = spec.ingressClassName {
-            errors += Check.name(name, path.child("ingressClassName"), NameRules.dnsSubdomain)
+            errors += Check.name(name, at: path.child("ingressClassName"), rule: NameRules.dnsSubdomain)
         }
         return errors
     }
@@ -58,7 +58,7 @@ enum IngressRules {
     }
 
     private static func hostErrors(_ host: String, _ path: FieldPath) -> [FieldError] {
-        Check.name(host, path, host.contains("*") ? NameRules.wildcardSubdomain : NameRules.dnsSubdomain)
+        Check.name(host, at: path, rule: host.contains("*") ? NameRules.wildcardSubdomain : NameRules.dnsSubdomain)
     }
 
     private static func errors(_ entry: NetworkingV1.HTTPIngressPath, _ path: FieldPath) -> [FieldError] {
@@ -92,12 +92,12 @@ enum IngressRules {
         }
         let place = path.child("service")
         if service.name.isEmpty { return [.required(place.child("name"))] }
-        var errors = Check.name(service.name, place.child("name"), NameRules.dns1035Label)
+        var errors = Check.name(service.name, at: place.child("name"), rule: NameRules.dns1035Label)
         let port = service.port
         if !port.name.isEmpty, port.number != 0 {
             errors.append(.invalid(path, "", "cannot set both port name & port number"))
         } else if !port.name.isEmpty {
-            errors += Check.name(port.name, place.child("port.name"), NameRules.portName)
+            errors += Check.name(port.name, at: place.child("port.name"), rule: NameRules.portName)
         } else if port.number != 0 {
             errors += Check.portNumber(port.number, place.child("port.number"))
         } else {

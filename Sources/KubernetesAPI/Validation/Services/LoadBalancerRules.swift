@@ -26,7 +26,8 @@ enum LoadBalancerRules {
         let place = path.child("loadBalancerClass")
         return errors
             + (isBalanced
-                ? Check.name(name, place, NameRules.qualifiedName) : [.forbidden(place, Self.onlyForBalancers)])
+                ? Check.name(name, at: place, rule: NameRules.qualifiedName)
+                : [.forbidden(place, Self.onlyForBalancers)])
     }
 
     private static func rangeErrors(_ service: CoreV1.Service, _ path: FieldPath) -> [FieldError] {

@@ -12,10 +12,20 @@ enum NetworkPolicyRules {
     private static func errors(_ spec: NetworkingV1.NetworkPolicySpec, _ path: FieldPath) -> [FieldError] {
         var errors = Check.selector(spec.podSelector, path.child("podSelector"))
         for (index, rule) in spec.ingress.enumerated() {
-            errors += Self.errors(rule.ports, rule.from, "from", path.child("ingress").index(index))
+            errors += Self.errors(
+                ports: rule.ports,
+                peers: rule.from,
+                direction: "from",
+                at: path.child("ingress").index(index)
+            )
         }
         for (index, rule) in spec.egress.enumerated() {
-            errors += Self.errors(rule.ports, rule.to, "to", path.child("egress").index(index))
+            errors += Self.errors(
+                ports: rule.ports,
+                peers: rule.to,
+                direction: "to",
+                at: path.child("egress").index(index)
+            )
         }
         let place = path.child("policyTypes")
         guard spec.policyTypes.count <= Self.types.count else {
@@ -29,10 +39,10 @@ enum NetworkPolicyRules {
     }
 
     private static func errors(
-        _ ports: [NetworkingV1.NetworkPolicyPort],
-        _ peers: [NetworkingV1.NetworkPolicyPeer],
-        _ direction: String,
-        _ path: FieldPath
+        ports: [NetworkingV1.NetworkPolicyPort],
+        peers: [NetworkingV1.NetworkPolicyPeer],
+        direction: String,
+        at path: FieldPath
     ) -> [FieldError] {
         ports.enumerated().flatMap { Self.errors($1, path.child("ports").index($0)) }
             + peers.enumerated().flatMap { Self.errors($1, path.child(direction).index($0)) }

@@ -64,21 +64,26 @@ enum ServiceAddressRules {
             return []
         }
         let errors = Self.changeErrors(
-            spec.statedClusterIPs,
+            in: spec.statedClusterIPs,
             from: old.statedClusterIPs,
-            spec,
-            (path: "spec.clusterIPs", one: "clusterIP")
+            spec: spec,
+            field: (path: "spec.clusterIPs", one: "clusterIP")
         )
         guard !spec.isHeadless, !old.isHeadless else { return errors }
         return errors
-            + Self.changeErrors(spec.ipFamilies, from: old.ipFamilies, spec, (path: "spec.ipFamilies", one: "ipFamily"))
+            + Self.changeErrors(
+                in: spec.ipFamilies,
+                from: old.ipFamilies,
+                spec: spec,
+                field: (path: "spec.ipFamilies", one: "ipFamily")
+            )
     }
 
     private static func changeErrors(
-        _ new: [String],
+        in new: [String],
         from old: [String],
-        _ spec: CoreV1.ServiceSpec,
-        _ field: (path: FieldPath, one: String)
+        spec: CoreV1.ServiceSpec,
+        field: (path: FieldPath, one: String)
     ) -> [FieldError] {
         let shown = BadValue.raw(GoSyntax.list(new, of: field.one == "ipFamily" ? "core.IPFamily" : "string"))
         guard !new.isEmpty || old.isEmpty else {

@@ -8,7 +8,7 @@ enum ServicePortRules {
         for (index, port) in ports.enumerated() {
             let place = path.index(index)
             if !port.name.isEmpty {
-                errors += Check.name(port.name, place.child("name"), NameRules.dnsLabel)
+                errors += Check.name(port.name, at: place.child("name"), rule: NameRules.dnsLabel)
                 if !names.insert(port.name).inserted {
                     errors.append(.duplicate(place.child("name"), .string(port.name)))
                 }
@@ -16,10 +16,10 @@ enum ServicePortRules {
                 errors.append(.required(place.child("name")))
             }
             errors += Check.portNumber(port.port, place.child("port"))
-            errors += Check.oneOf(port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+            errors += Check.oneOf(port.protocol, supported: ["SCTP", "TCP", "UDP"], at: place.child("protocol"))
             errors += Check.portNumberOrName(port.targetPort, place.child("targetPort"))
             if let name = port.appProtocol {
-                errors += Check.name(name, place.child("appProtocol"), NameRules.qualifiedName)
+                errors += Check.name(name, at: place.child("appProtocol"), rule: NameRules.qualifiedName)
             }
         }
         return errors

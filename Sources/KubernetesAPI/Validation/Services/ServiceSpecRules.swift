@@ -45,7 +45,7 @@ enum ServiceSpecRules {
             let invalid = Check.ipAddress(address, place)
             errors += invalid.isEmpty ? Check.nonSpecialAddress(address, place) : invalid
         }
-        errors += Check.oneOf(spec.type, Self.types, path.child("type"))
+        errors += Check.oneOf(spec.type, supported: Self.types, at: path.child("type"))
         errors += ServicePortRules.nodePortErrors(spec, path.child("ports"))
         errors += LoadBalancerRules.errors(service, path)
         return errors + Self.trafficErrors(spec, path)
@@ -62,11 +62,15 @@ enum ServiceSpecRules {
         let place = path.child("externalName")
         // A dot at the end says that the name is complete.
         let name = spec.externalName.hasSuffix(".") ? String(spec.externalName.dropLast()) : spec.externalName
-        return errors + (name.isEmpty ? [.required(place)] : Check.name(name, place, NameRules.dnsSubdomain))
+        return errors + (name.isEmpty ? [.required(place)] : Check.name(name, at: place, rule: NameRules.dnsSubdomain))
     }
 
     private static func affinityErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
-        let errors = Check.oneOf(spec.sessionAffinity, ["ClientIP", "None"], path.child("sessionAffinity"))
+        let errors = Check.oneOf(
+            spec.sessionAffinity,
+            supported: ["ClientIP", "None"],
+            at: path.child("sessionAffinity")
+        )
         let place = path.child("sessionAffinityConfig")
         guard spec.sessionAffinity == "ClientIP" else {
             guard spec.sessionAffinity == "None", spec.sessionAffinityConfig != nil else { return errors }
@@ -89,7 +93,7 @@ enum ServiceSpecRules {
             || (spec.type == "ClusterIP" && !spec.externalIPs.isEmpty)
         let place = path.child("externalTrafficPolicy")
         if isExternal {
-            errors += Check.oneOf(spec.externalTrafficPolicy, policies, place)
+            errors += Check.oneOf(spec.externalTrafficPolicy, supported: policies, at: place)
         } else if !spec.externalTrafficPolicy.isEmpty {
             let detail = "may only be set for externally-accessible services"
             errors.append(.invalid(place, spec.externalTrafficPolicy, detail))

@@ -11,18 +11,18 @@ enum StorageClassRules {
             let provisioner = storageClass.provisioner
             let errors =
                 provisioner.isEmpty
-                ? [.required(path)] : Check.name(provisioner.lowercased(), path, NameRules.qualifiedName)
+                ? [.required(path)] : Check.name(provisioner.lowercased(), at: path, rule: NameRules.qualifiedName)
             return errors + Self.parameterErrors(storageClass.parameters)
-                + Self.wordErrors(storageClass.reclaimPolicy, ["Delete", "Retain"], "reclaimPolicy")
+                + Self.wordErrors(in: storageClass.reclaimPolicy, words: ["Delete", "Retain"], at: "reclaimPolicy")
                 + Self.wordErrors(
-                    storageClass.volumeBindingMode,
-                    ["Immediate", "WaitForFirstConsumer"],
-                    "volumeBindingMode"
+                    in: storageClass.volumeBindingMode,
+                    words: ["Immediate", "WaitForFirstConsumer"],
+                    at: "volumeBindingMode"
                 ) + Self.errors(storageClass.allowedTopologies, "allowedTopologies")
         }
     }
 
-    private static func wordErrors(_ word: String?, _ words: [String], _ path: FieldPath) -> [FieldError] {
+    private static func wordErrors(in word: String?, words: [String], at path: FieldPath) -> [FieldError] {
         guard let word, !words.contains(word) else { return [] }
         return [.notSupported(path, word, words)]
     }
@@ -39,7 +39,7 @@ enum StorageClassRules {
                 errors += Check.unique(
                     requirement.values.enumerated().map { ($1, place.child("values").index($0)) }
                 )
-                errors += Check.name(requirement.key, place.child("key"), NameRules.qualifiedName)
+                errors += Check.name(requirement.key, at: place.child("key"), rule: NameRules.qualifiedName)
                 if values.updateValue(Set(requirement.values), forKey: requirement.key) != nil {
                     errors.append(.duplicate(place.child("key"), .string(requirement.key)))
                 }

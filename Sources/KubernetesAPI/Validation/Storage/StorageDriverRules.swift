@@ -13,7 +13,7 @@ enum StorageDriverRules {
         table.onUpdate(StorageV1.CSINode.self) { node, old in Self.updateErrors(node.spec.drivers, old.spec.drivers) }
         table.always(StorageV1.CSIStorageCapacity.self) { capacity in
             var errors = Check.selector(capacity.nodeTopology, "nodeTopology")
-            errors += Check.name(capacity.storageClassName, "storageClassName", NameRules.dnsSubdomain)
+            errors += Check.name(capacity.storageClassName, at: "storageClassName", rule: NameRules.dnsSubdomain)
             if let amount = capacity.capacity, amount.amount.sign < 0 {
                 errors.append(.invalid("capacity", amount.string, Check.nonNegative))
             }
@@ -73,7 +73,7 @@ enum StorageDriverRules {
             for key in driver.topologyKeys {
                 errors += Check.required(key, place)
                 if !keys.insert(key).inserted { errors.append(.duplicate(place, .string(key))) }
-                errors += Check.name(key, place, NameRules.qualifiedName)
+                errors += Check.name(key, at: place, rule: NameRules.qualifiedName)
             }
         }
         return errors

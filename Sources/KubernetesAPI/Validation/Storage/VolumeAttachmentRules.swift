@@ -7,12 +7,12 @@ enum VolumeAttachmentRules {
             let (spec, path) = (attachment.spec, FieldPath("spec"))
             return Check.required(spec.attacher, path.child("attacher"))
                 + Self.errors(spec.source, path.child("source"))
-                + Check.name(spec.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
+                + Check.name(spec.nodeName, at: path.child("nodeName"), rule: NameRules.dnsSubdomain)
         }
         table.onCreate(StorageV1.VolumeAttachment.self) { attachment in
             let errors = StorageDriverRules.nameErrors(attachment.spec.attacher, "spec.attacher")
             guard let name = attachment.spec.source.persistentVolumeName else { return errors }
-            return errors + Check.name(name, "spec.source.persistentVolumeName", NameRules.dnsSubdomain)
+            return errors + Check.name(name, at: "spec.source.persistentVolumeName", rule: NameRules.dnsSubdomain)
         }
     }
 

@@ -53,7 +53,8 @@ enum VolumeClaimRules {
         }
         var errors: [FieldError] = []
         if source != before {
-            let changes = MessageDifference.paths(source.underlying, before.underlying, "spec").joined(separator: "\n")
+            let changes = MessageDifference.paths(between: source.underlying, and: before.underlying, at: "spec")
+                .joined(separator: "\n")
             let detail = "spec.persistentvolumesource is immutable after creation\n\(changes)"
             errors.append(.forbidden("spec.persistentvolumesource", detail))
         }
@@ -77,7 +78,7 @@ enum VolumeClaimRules {
             errors += Self.amountErrors(spec.resources.requests, path.child("resources"))
         }
         if let name = spec.storageClassName, !name.isEmpty {
-            errors += Check.name(name, path.child("storageClassName"), NameRules.dnsSubdomain)
+            errors += Check.name(name, at: path.child("storageClassName"), rule: NameRules.dnsSubdomain)
         }
         errors += Check.oneOf(ifSet: spec.volumeMode, Self.volumeModes, path.child("volumeMode"))
         let reference = spec.dataSourceRef.map(VolumeDataSource.local)
@@ -129,7 +130,7 @@ enum VolumeClaimRules {
         if old.status.phase == "Bound", let storage { allowed.resources.requests["storage"] = storage }
         var errors: [FieldError] = []
         if allowed != claim.spec {
-            let changes = MessageDifference.paths(claim.spec.underlying, allowed.underlying, "spec")
+            let changes = MessageDifference.paths(between: claim.spec.underlying, and: allowed.underlying, at: "spec")
             let detail =
                 "spec is immutable after creation except resources.requests and volumeAttributesClassName for "
                 + "bound claims\n\(changes.map { "  \($0)" }.joined(separator: "\n"))\n"

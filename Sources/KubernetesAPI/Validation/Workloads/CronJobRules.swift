@@ -33,7 +33,7 @@ enum CronJobRules {
         }
         errors += Check.nonNegative(spec.startingDeadlineSeconds, path.child("startingDeadlineSeconds"))
         let policies = ["Allow", "Forbid", "Replace"]
-        errors += Check.oneOf(spec.concurrencyPolicy, policies, path.child("concurrencyPolicy"))
+        errors += Check.oneOf(spec.concurrencyPolicy, supported: policies, at: path.child("concurrencyPolicy"))
         let template = path.child("jobTemplate.spec")
         errors += JobRules.errors(spec.jobTemplate.spec, template)
         if let selector = spec.jobTemplate.spec.selector {

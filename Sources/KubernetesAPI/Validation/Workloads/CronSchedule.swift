@@ -80,11 +80,11 @@ package struct CronSchedule: Hashable, Sendable {
             throw TextProblem(message: message)
         }
         return .at(
-            minutes: try Self.field(parts[0], 0...59),
-            hours: try Self.field(parts[1], 0...23),
-            days: try Self.field(parts[2], 1...31),
-            months: try Self.field(parts[3], 1...12, Self.monthNames),
-            weekdays: try Self.field(parts[4], 0...6, Self.weekdayNames)
+            minutes: try Self.field(parts[0], range: 0...59),
+            hours: try Self.field(parts[1], range: 0...23),
+            days: try Self.field(parts[2], range: 1...31),
+            months: try Self.field(parts[3], range: 1...12, names: Self.monthNames),
+            weekdays: try Self.field(parts[4], range: 0...6, names: Self.weekdayNames)
         )
     }
 
@@ -93,19 +93,19 @@ package struct CronSchedule: Hashable, Sendable {
 
     private static func field(
         _ text: String,
-        _ range: ClosedRange<Int>,
-        _ names: [String] = []
+        range: ClosedRange<Int>,
+        names: [String] = []
     ) throws(TextProblem) -> Field {
         var field = Field()
-        for item in text.split(separator: ",") { try Self.add(String(item), range, names, to: &field) }
+        for item in text.split(separator: ",") { try Self.add(String(item), range: range, names: names, to: &field) }
         return field
     }
 
     /// `*`, `3`, `1-5`, `*/10`, `1-30/2`, `mon`
     private static func add(
         _ item: String,
-        _ range: ClosedRange<Int>,
-        _ names: [String],
+        range: ClosedRange<Int>,
+        names: [String],
         to field: inout Field
     ) throws(TextProblem) {
         let steps = item.split(separator: "/", omittingEmptySubsequences: false)
@@ -113,12 +113,12 @@ package struct CronSchedule: Hashable, Sendable {
         var (first, last) = (range.lowerBound, range.upperBound)
         let isAny = ends[0] == "*" || ends[0] == "?"
         if !isAny {
-            first = try Self.number(ends[0], range, names)
+            first = try Self.number(ends[0], range: range, names: names)
             guard ends.count <= 2 else { throw TextProblem(message: "too many hyphens: \(item)") }
-            last = ends.count == 2 ? try Self.number(ends[1], range, names) : first
+            last = ends.count == 2 ? try Self.number(ends[1], range: range, names: names) : first
         }
         guard steps.count <= 2 else { throw TextProblem(message: "too many slashes: \(item)") }
-        let step = steps.count == 2 ? try Self.number(steps[1], range, []) : 1
+        let step = steps.count == 2 ? try Self.number(steps[1], range: range, names: []) : 1
         // `5/10` begins at 5 and has no end.
         if steps.count == 2, ends.count == 1 { last = range.upperBound }
         if first < range.lowerBound {
@@ -138,8 +138,8 @@ package struct CronSchedule: Hashable, Sendable {
 
     private static func number(
         _ text: Substring,
-        _ range: ClosedRange<Int>,
-        _ names: [String]
+        range: ClosedRange<Int>,
+        names: [String]
     ) throws(TextProblem) -> Int {
         if let place = names.firstIndex(of: text.lowercased()) { return place + range.lowerBound }
         if let number = Int(text) { return number }

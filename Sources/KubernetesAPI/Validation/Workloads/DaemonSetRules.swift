@@ -8,7 +8,12 @@ enum DaemonSetRules {
             let spec = set.spec
             let errors = spec.selector.map { WorkloadRules.selectorErrors($0, of: "daemonset", path.child("selector")) }
             return (errors ?? [])
-                + WorkloadRules.templateErrors(spec.template, spec.selector, "DaemonSet", path.child("template"))
+                + WorkloadRules.templateErrors(
+                    in: spec.template,
+                    selector: spec.selector,
+                    kind: "DaemonSet",
+                    at: path.child("template")
+                )
                 + Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
                 + Self.errors(spec.updateStrategy, path.child("updateStrategy"))
                 + Check.nonNegative(spec.revisionHistoryLimit, path.child("revisionHistoryLimit"))
@@ -17,7 +22,7 @@ enum DaemonSetRules {
 
     private static func errors(_ strategy: AppsV1.DaemonSetUpdateStrategy, _ path: FieldPath) -> [FieldError] {
         guard strategy.type == "RollingUpdate" else {
-            return Check.oneOf(strategy.type, ["RollingUpdate", "OnDelete"], path.child("type"))
+            return Check.oneOf(strategy.type, supported: ["RollingUpdate", "OnDelete"], at: path.child("type"))
         }
         let place = path.child("rollingUpdate")
         guard let rolling = strategy.rollingUpdate else { return [.required(place)] }

@@ -23,16 +23,16 @@ enum JobIndexRules {
         if spec.completions == nil {
             errors.append(.required(path.child("completions"), "when completion mode is Indexed"))
         }
-        func check(_ name: String, _ value: Int32?, max: Int32, _ rest: String = "") {
+        func check(_ name: String, value: Int32?, max: Int32, rest: String = "") {
             guard let value, value > max else { return }
             errors.append(.invalid(path.child(name), .integer(value), "must be less than or equal to \(max)\(rest)"))
         }
-        check("parallelism", spec.parallelism, max: Self.listedMax, " when completion mode is Indexed")
+        check("parallelism", value: spec.parallelism, max: Self.listedMax, rest: " when completion mode is Indexed")
         if let failed = spec.maxFailedIndexes, let completions = spec.completions, failed > completions {
             let detail = "must be less than or equal to completions"
             errors.append(.invalid(path.child("maxFailedIndexes"), .integer(failed), detail))
         }
-        check("maxFailedIndexes", spec.maxFailedIndexes, max: Self.listedMax)
+        check("maxFailedIndexes", value: spec.maxFailedIndexes, max: Self.listedMax)
         guard let completions = spec.completions, completions > Self.listedMax, spec.backoffLimitPerIndex != nil else {
             return errors
         }
@@ -41,8 +41,8 @@ enum JobIndexRules {
             errors.append(.required(path.child("maxFailedIndexes"), detail))
         }
         let rest = " when completions are above \(Self.listedMax) and used with backoff limit per index"
-        check("parallelism", spec.parallelism, max: Self.listedMaxOfLarge, rest)
-        check("maxFailedIndexes", spec.maxFailedIndexes, max: Self.listedMaxOfLarge, rest)
+        check("parallelism", value: spec.parallelism, max: Self.listedMaxOfLarge, rest: rest)
+        check("maxFailedIndexes", value: spec.maxFailedIndexes, max: Self.listedMaxOfLarge, rest: rest)
         return errors
     }
 }

@@ -57,7 +57,7 @@ enum JobRules {
         if policy.isEmpty || policy == "Always" {
             return [.required(path, #"valid values: "OnFailure", "Never""#)]
         }
-        let errors = Check.oneOf(policy, ["OnFailure", "Never"], path)
+        let errors = Check.oneOf(policy, supported: ["OnFailure", "Never"], at: path)
         guard errors.isEmpty, spec.podFailurePolicy != nil, policy != "Never" else { return errors }
         return [.invalid(path, policy, #"only "Never" is supported when podFailurePolicy is specified"#)]
     }

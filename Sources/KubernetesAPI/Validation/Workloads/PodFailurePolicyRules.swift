@@ -13,18 +13,18 @@ enum PodFailurePolicyRules {
         var errors = Check.count(policy.rules, max: Self.rulesMax, place)
         let names = Set((spec.template.spec.containers + spec.template.spec.initContainers).map(\.name))
         for (index, rule) in policy.rules.enumerated() {
-            errors += Self.errors(rule, spec, containers: names, place.index(index))
+            errors += Self.errors(in: rule, spec: spec, containers: names, at: place.index(index))
         }
         return errors
     }
 
     private static func errors(
-        _ rule: BatchV1.PodFailurePolicyRule,
-        _ spec: BatchV1.JobSpec,
+        in rule: BatchV1.PodFailurePolicyRule,
+        spec: BatchV1.JobSpec,
         containers: Set<String>,
-        _ path: FieldPath
+        at path: FieldPath
     ) -> [FieldError] {
-        var errors = Self.wordErrors(rule.action, Self.actions, path.child("action"))
+        var errors = Self.wordErrors(in: rule.action, words: Self.actions, at: path.child("action"))
         if rule.action == "FailIndex", spec.backoffLimitPerIndex == nil {
             let detail = "requires the backoffLimitPerIndex to be set"
             errors.append(.invalid(path.child("action"), rule.action, detail))
@@ -48,7 +48,7 @@ enum PodFailurePolicyRules {
         containers: Set<String>,
         _ path: FieldPath
     ) -> [FieldError] {
-        var errors = Self.wordErrors(codes.operator, ["In", "NotIn"], path.child("operator"))
+        var errors = Self.wordErrors(in: codes.operator, words: ["In", "NotIn"], at: path.child("operator"))
         if let name = codes.containerName, !containers.contains(name) {
             let detail = "must be one of the container or initContainer names in the pod template"
             errors.append(.invalid(path.child("containerName"), name, detail))
@@ -75,13 +75,17 @@ enum PodFailurePolicyRules {
         Check.count(patterns, max: Self.patternsMax, path)
             + patterns.enumerated().flatMap { index, pattern in
                 let place = path.index(index)
-                return Check.name(pattern.type, place.child("type"), NameRules.qualifiedName)
-                    + Self.wordErrors(pattern.status, ["False", "True", "Unknown"], place.child("status"))
+                return Check.name(pattern.type, at: place.child("type"), rule: NameRules.qualifiedName)
+                    + Self.wordErrors(
+                        in: pattern.status,
+                        words: ["False", "True", "Unknown"],
+                        at: place.child("status")
+                    )
             }
     }
 
-    private static func wordErrors(_ word: String, _ words: [String], _ path: FieldPath) -> [FieldError] {
-        guard word.isEmpty else { return Check.oneOf(word, words, path) }
+    private static func wordErrors(in word: String, words: [String], at path: FieldPath) -> [FieldError] {
+        guard word.isEmpty else { return Check.oneOf(word, supported: words, at: path) }
         return [.required(path, "valid values: [\(words.map(GoSyntax.quoted).joined(separator: " "))]")]
     }
 }

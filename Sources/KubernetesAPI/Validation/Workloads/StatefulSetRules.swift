@@ -40,7 +40,12 @@ enum StatefulSetRules {
         errors += Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
         errors += Check.nonNegative(spec.ordinals?.start, path.child("ordinals.start"))
         errors += WorkloadRules.selectorErrors(spec.selector, of: "statefulset", path.child("selector"))
-        errors += WorkloadRules.templateErrors(spec.template, spec.selector, "StatefulSet", path.child("template"))
+        errors += WorkloadRules.templateErrors(
+            in: spec.template,
+            selector: spec.selector,
+            kind: "StatefulSet",
+            at: path.child("template")
+        )
         return errors
     }
 

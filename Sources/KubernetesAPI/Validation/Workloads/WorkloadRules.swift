@@ -9,7 +9,12 @@ enum WorkloadRules {
             return Check.nonNegative(set.spec.replicas, path.child("replicas"))
                 + Check.nonNegative(set.spec.minReadySeconds, path.child("minReadySeconds"))
                 + Self.selectorErrors(set.spec.selector, of: "deployment", path.child("selector"))
-                + Self.templateErrors(set.spec.template, set.spec.selector, "ReplicaSet", path.child("template"))
+                + Self.templateErrors(
+                    in: set.spec.template,
+                    selector: set.spec.selector,
+                    kind: "ReplicaSet",
+                    at: path.child("template")
+                )
         }
         table.always(AppsV1.ControllerRevision.self) { revision in
             (revision.data.raw.isEmpty ? [.required("data", "data is mandatory")] : [])
@@ -24,14 +29,25 @@ enum WorkloadRules {
             errors += Check.nonNegative(spec.replicas, path.child("replicas"))
             guard let template = spec.template else { return errors + [.required(path.child("template"))] }
             let selector = MetaV1.LabelSelector { $0.matchLabels = spec.selector }
-            return errors + Self.templateErrors(template, selector, "ReplicationController", path.child("template"))
+            return errors
+                + Self.templateErrors(
+                    in: template,
+                    selector: selector,
+                    kind: "ReplicationController",
+                    at: path.child("template")
+                )
         }
     }
 
     private static func errors(_ spec: AppsV1.DeploymentSpec, _ path: FieldPath) -> [FieldError] {
         var errors = Check.nonNegative(spec.replicas, path.child("replicas"))
         errors += Self.selectorErrors(spec.selector, of: "deployment", path.child("selector"))
-        errors += Self.templateErrors(spec.template, spec.selector, "ReplicaSet", path.child("template"))
+        errors += Self.templateErrors(
+            in: spec.template,
+            selector: spec.selector,
+            kind: "ReplicaSet",
+            at: path.child("template")
+        )
         errors += Self.errors(spec.strategy, path.child("strategy"))
         errors += Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
         errors += Check.nonNegative(spec.revisionHistoryLimit, path.child("revisionHistoryLimit"))
@@ -55,16 +71,16 @@ enum WorkloadRules {
             guard let rolling = strategy.rollingUpdate else {
                 return [.required(place, "this should be defaulted and never be nil")]
             }
-            return Self.rollingErrors(rolling.maxUnavailable, rolling.maxSurge, place)
+            return Self.rollingErrors(maxUnavailable: rolling.maxUnavailable, maxSurge: rolling.maxSurge, at: place)
         default:
-            return Check.oneOf(strategy.type, ["Recreate", "RollingUpdate"], path.child("type"))
+            return Check.oneOf(strategy.type, supported: ["Recreate", "RollingUpdate"], at: path.child("type"))
         }
     }
 
     private static func rollingErrors(
-        _ maxUnavailable: IntStr.IntOrString?,
-        _ maxSurge: IntStr.IntOrString?,
-        _ path: FieldPath
+        maxUnavailable: IntStr.IntOrString?,
+        maxSurge: IntStr.IntOrString?,
+        at path: FieldPath
     ) -> [FieldError] {
         var errors = Check.countOrPercent(maxUnavailable, path.child("maxUnavailable"))
         errors += Check.countOrPercent(maxSurge, path.child("maxSurge"))
@@ -106,10 +122,10 @@ enum WorkloadRules {
 
     /// A template whose pods the selector finds, and which run until they are deleted.
     static func templateErrors(
-        _ template: CoreV1.PodTemplateSpec,
-        _ selector: MetaV1.LabelSelector?,
-        _ kind: String,
-        _ path: FieldPath
+        in template: CoreV1.PodTemplateSpec,
+        selector: MetaV1.LabelSelector?,
+        kind: String,
+        at path: FieldPath
     ) -> [FieldError] {
         var errors = Self.mismatchErrors(of: template, selector: selector, path)
         // The volumes of a stateful set's pods come from its claims too, so its pods are judged when they are made.

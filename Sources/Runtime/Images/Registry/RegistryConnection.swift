@@ -74,16 +74,16 @@ final class RegistryConnection: Sendable {
         var headers: HTTPHeaders = ["user-agent": "martlet"]
         for type in accept { headers.append("accept", type) }
         if let range { headers.append("range", range) }
-        var response = try await self.follow(url, headers, timeout)
+        var response = try await self.follow(url, plain: headers, timeout: timeout)
         if response.status == 401 {
             try await self.authenticate(response.headers.all("www-authenticate"), on: url)
-            response = try await self.follow(url, headers, timeout)
+            response = try await self.follow(url, plain: headers, timeout: timeout)
         }
         if response.status == 200 || response.status == 206 && range != nil { return response }
         throw await self.refusal(response, at: url)
     }
 
-    private func follow(_ first: RegistryURL, _ plain: HTTPHeaders, _ timeout: Duration?) async throws
+    private func follow(_ first: RegistryURL, plain: HTTPHeaders, timeout: Duration?) async throws
         -> HTTPClientResponse
     {
         var url = first

@@ -23,21 +23,23 @@ struct NodeAuthorizer: Authorizer {
         guard !node.isEmpty else { return .noOpinion("unknown node for user \(GoQuote.quote(request.user.name))") }
         if request.isResourceRequest {
             switch (request.group, request.resource) {
-            case ("", "secrets"): return try await self.readNamed(node, request) { $0.secrets.contains(request.name) }
+            case ("", "secrets"):
+                return try await self.readNamed(node: node, request: request) { $0.secrets.contains(request.name) }
             case ("", "configmaps"):
-                return try await self.readNamed(node, request) { $0.configMaps.contains(request.name) }
+                return try await self.readNamed(node: node, request: request) { $0.configMaps.contains(request.name) }
             case ("", "persistentvolumeclaims"): return try await self.decideClaim(node, request)
             case ("", "persistentvolumes"), ("storage.k8s.io", "volumeattachments"):
                 return try await self.decideVolume(node, request)
             case ("", "serviceaccounts"): return try await self.decideToken(node, request)
             case ("coordination.k8s.io", "leases"): return Self.decideLease(node, request)
-            case ("storage.k8s.io", "csinodes"): return Self.decideOwn(node, request, "a CSINode", "CSINode")
+            case ("storage.k8s.io", "csinodes"):
+                return Self.decideOwn(node: node, request: request, one: "a CSINode", kind: "CSINode")
             case ("", "nodes"): return Self.decideNode(node, request)
             case ("", "pods"): return try await self.decidePod(node, request)
             default: break
             }
         }
-        return self.rules.contains { PolicyRules.allows($0, request) } ? .allowed() : .noOpinion
+        return self.rules.contains { RuleMatching.allows($0, request) } ? .allowed() : .noOpinion
     }
 
     func rules(of user: User, namespace: String) async throws -> AuthorizationV1.SubjectRulesReviewStatus {
@@ -53,9 +55,9 @@ struct NodeAuthorizer: Authorizer {
     }
 
     private func related(
-        _ node: String,
-        _ request: AuthorizationRequest,
-        _ isSuch: (NodePods.Pod) -> Bool
+        to node: String,
+        request: AuthorizationRequest,
+        where isSuch: (NodePods.Pod) -> Bool
     ) async throws -> AuthorizationDecision {
         guard !request.name.isEmpty else { return .noOpinion("No Object name found") }
         let isFound = try await self.pods.has(node, namespace: request.namespace, isSuch)
@@ -63,14 +65,14 @@ struct NodeAuthorizer: Authorizer {
     }
 
     private func readNamed(
-        _ node: String,
-        _ request: AuthorizationRequest,
-        _ isSuch: (NodePods.Pod) -> Bool
+        node: String,
+        request: AuthorizationRequest,
+        where isSuch: (NodePods.Pod) -> Bool
     ) async throws -> AuthorizationDecision {
         guard Self.reading.contains(request.verb) else { return .noOpinion("can only read resources of this type") }
         guard request.subresource.isEmpty else { return .noOpinion("cannot read subresource") }
         guard !request.namespace.isEmpty else { return .noOpinion("can only read namespaced object of this type") }
-        return try await self.related(node, request, isSuch)
+        return try await self.related(to: node, request: request, where: isSuch)
     }
 
     private func decideClaim(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
@@ -81,7 +83,7 @@ struct NodeAuthorizer: Authorizer {
         } else if let refusal = Self.refusalOfAllButGet(request) {
             return refusal
         }
-        return try await self.related(node, request) { $0.claims.contains(request.name) }
+        return try await self.related(to: node, request: request) { $0.claims.contains(request.name) }
     }
 
     private static func refusalOfAllButGet(_ request: AuthorizationRequest) -> AuthorizationDecision? {
@@ -114,7 +116,7 @@ struct NodeAuthorizer: Authorizer {
         guard request.subresource == "token" else {
             return .noOpinion("can only create token subresource of serviceaccount")
         }
-        return try await self.related(node, request) { $0.account == request.name }
+        return try await self.related(to: node, request: request) { $0.account == request.name }
     }
 
     private static func decideLease(_ node: String, _ request: AuthorizationRequest) -> AuthorizationDecision {
@@ -122,15 +124,15 @@ struct NodeAuthorizer: Authorizer {
         else {
             return .noOpinion("can only access leases in the \"\(Self.leaseNamespace)\" system namespace")
         }
-        return Self.decideOwn(node, request, "a node lease", "node lease")
+        return Self.decideOwn(node: node, request: request, one: "a node lease", kind: "node lease")
     }
 
     /// Objects that bear the node's name. The name of a new one is only in its body: admission looks at it.
     private static func decideOwn(
-        _ node: String,
-        _ request: AuthorizationRequest,
-        _ one: String,
-        _ kind: String
+        node: String,
+        request: AuthorizationRequest,
+        one: String,
+        kind: String
     ) -> AuthorizationDecision {
         guard ["get", "create", "update", "patch", "delete"].contains(request.verb) else {
             return .noOpinion("can only get, create, update, patch, or delete \(one)")
@@ -158,10 +160,12 @@ struct NodeAuthorizer: Authorizer {
 
     private func decidePod(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         switch (request.subresource, request.verb) {
-        case ("", "get"): return try await self.related(node, request) { $0.name == request.name }
+        case ("", "get"): return try await self.related(to: node, request: request) { $0.name == request.name }
         case ("", "list"), ("", "watch"):
             if request.requires("spec.nodeName", node) { return .allowed() }
-            guard request.name.isEmpty else { return try await self.related(node, request) { $0.name == request.name } }
+            guard request.name.isEmpty else {
+                return try await self.related(to: node, request: request) { $0.name == request.name }
+            }
             return .noOpinion("can only list/watch pods with spec.nodeName field selector")
         case ("", "create"), ("", "delete"), ("status", "update"), ("status", "patch"), ("eviction", "create"):
             return .allowed()

@@ -45,24 +45,27 @@ struct RoleAuthorizer: Authorizer {
     }
 
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
-        for binding in self.clusterRoleBindings.all(in: "") where Self.binds(binding.subjects, "", request.user) {
-            guard self.rules(of: binding.roleRef, "").contains(where: { PolicyRules.allows($0, request) }) else {
+        for binding in self.clusterRoleBindings.all(in: "")
+        where Self.binds(binding.subjects, namespace: "", user: request.user) {
+            guard self.rules(of: binding.roleRef, "").contains(where: { RuleMatching.allows($0, request) }) else {
                 continue
             }
             return .allowed(
                 "RBAC: allowed by ClusterRoleBinding \"\(binding.metadata.name)\" of ClusterRole "
-                    + "\"\(binding.roleRef.name)\" to \(Self.describe(binding.subjects, "", request.user))"
+                    + "\"\(binding.roleRef.name)\" to "
+                    + Self.describe(binding.subjects, namespace: "", user: request.user)
             )
         }
         guard request.isResourceRequest, !request.namespace.isEmpty else { return .noOpinion }
         let namespace = request.namespace
-        for binding in self.roleBindings.all(in: namespace) where Self.binds(binding.subjects, namespace, request.user)
-        {
+        for binding in self.roleBindings.all(in: namespace)
+        where Self.binds(binding.subjects, namespace: namespace, user: request.user) {
             let rules = self.rules(of: binding.roleRef, namespace)
-            guard rules.contains(where: { PolicyRules.allows($0, request) }) else { continue }
+            guard rules.contains(where: { RuleMatching.allows($0, request) }) else { continue }
             return .allowed(
                 "RBAC: allowed by RoleBinding \"\(binding.metadata.name)/\(namespace)\" of \(binding.roleRef.kind) "
-                    + "\"\(binding.roleRef.name)\" to \(Self.describe(binding.subjects, namespace, request.user))"
+                    + "\"\(binding.roleRef.name)\" to "
+                    + Self.describe(binding.subjects, namespace: namespace, user: request.user)
             )
         }
         return .noOpinion
@@ -96,11 +99,11 @@ struct RoleAuthorizer: Authorizer {
     /// All rules that hold for a user, of the cluster and of a namespace.
     func policyRules(of user: User, namespace: String) -> [RBACV1.PolicyRule] {
         let cluster = self.clusterRoleBindings.all(in: "").sorted { $0.metadata.name < $1.metadata.name }
-            .filter { Self.binds($0.subjects, "", user) }
+            .filter { Self.binds($0.subjects, namespace: "", user: user) }
             .flatMap { self.rules(of: $0.roleRef, "") }
         guard !namespace.isEmpty else { return cluster }
         let local = self.roleBindings.all(in: namespace).sorted { $0.metadata.name < $1.metadata.name }
-            .filter { Self.binds($0.subjects, namespace, user) }
+            .filter { Self.binds($0.subjects, namespace: namespace, user: user) }
             .flatMap { self.rules(of: $0.roleRef, namespace) }
         return cluster + local
     }
@@ -134,11 +137,11 @@ struct RoleAuthorizer: Authorizer {
         return rules
     }
 
-    private static func binds(_ subjects: [RBACV1.Subject], _ namespace: String, _ user: User) -> Bool {
-        subjects.contains { Self.isSubject($0, namespace, user) }
+    private static func binds(_ subjects: [RBACV1.Subject], namespace: String, user: User) -> Bool {
+        subjects.contains { Self.isSubject($0, namespace: namespace, user: user) }
     }
 
-    private static func isSubject(_ subject: RBACV1.Subject, _ namespace: String, _ user: User) -> Bool {
+    private static func isSubject(_ subject: RBACV1.Subject, namespace: String, user: User) -> Bool {
         switch subject.kind {
         case "User": return subject.name == user.name
         case "Group": return user.groups.contains(subject.name)
@@ -149,8 +152,10 @@ struct RoleAuthorizer: Authorizer {
         }
     }
 
-    private static func describe(_ subjects: [RBACV1.Subject], _ namespace: String, _ user: User) -> String {
-        guard let subject = subjects.first(where: { Self.isSubject($0, namespace, user) }) else { return "" }
+    private static func describe(_ subjects: [RBACV1.Subject], namespace: String, user: User) -> String {
+        guard let subject = subjects.first(where: { Self.isSubject($0, namespace: namespace, user: user) }) else {
+            return ""
+        }
         guard subject.kind == "ServiceAccount" else { return "\(subject.kind) \"\(subject.name)\"" }
         return "ServiceAccount \"\(subject.name)/\(subject.namespace.isEmpty ? namespace : subject.namespace)\""
     }

@@ -44,18 +44,24 @@ struct EnvelopeKey: Sendable {
     }
 
     func open(_ sealed: [UInt8], context: [UInt8]) throws -> [UInt8] {
-        guard self.kind == .hkdfSha256XnonceAesGcmSeed else { return try Self.open(sealed[...], self.key, context) }
+        guard self.kind == .hkdfSha256XnonceAesGcmSeed else {
+            return try Self.open(sealed[...], key: self.key, context: context)
+        }
         guard sealed.count >= Self.infoBytes else {
             throw EncryptionError("the stored data was shorter than the required size")
         }
-        return try Self.open(sealed.dropFirst(Self.infoBytes), self.derived(sealed.prefix(Self.infoBytes)), context)
+        return try Self.open(
+            sealed.dropFirst(Self.infoBytes),
+            key: self.derived(sealed.prefix(Self.infoBytes)),
+            context: context
+        )
     }
 
     private func derived(_ info: some Sequence<UInt8>) -> SymmetricKey {
         HKDF<SHA256>.expand(pseudoRandomKey: self.key, info: Array(info), outputByteCount: Self.seedBytes)
     }
 
-    private static func open(_ sealed: ArraySlice<UInt8>, _ key: SymmetricKey, _ context: [UInt8]) throws -> [UInt8] {
+    private static func open(_ sealed: ArraySlice<UInt8>, key: SymmetricKey, context: [UInt8]) throws -> [UInt8] {
         Array(try AES.GCM.open(try .init(combined: sealed), using: key, authenticating: context))
     }
 }

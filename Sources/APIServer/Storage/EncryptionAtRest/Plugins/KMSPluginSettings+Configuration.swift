@@ -11,25 +11,27 @@ extension KMSPlugin.Settings {
         guard !name.isEmpty else {
             throw EncryptionError(field: "\(field).name", "Required value: name is a mandatory field for a provider")
         }
-        func invalid(_ member: String, _ value: String, _ problem: String) -> EncryptionError {
+        func invalid(_ member: String, value: String, problem: String) -> EncryptionError {
             EncryptionError(field: "\(field).\(member)", "Invalid value: \(GoSyntax.quoted(value)): \(problem)")
         }
         guard !name.contains(":") else {
-            throw invalid("name", name, "invalid KMS provider name \(name), must not contain ':'")
+            throw invalid("name", value: name, problem: "invalid KMS provider name \(name), must not contain ':'")
         }
         guard names.insert(name).inserted else {
-            throw invalid("name", name, "duplicate KMS provider name \(name), names must be unique")
+            throw invalid("name", value: name, problem: "duplicate KMS provider name \(name), names must be unique")
         }
         let timeout = entry["timeout"]?.string ?? Self.timeoutDefault
         guard let nanoseconds = DurationText.decode(timeout), nanoseconds > 0 else {
-            throw invalid("timeout", timeout, "timeout should be a positive value")
+            throw invalid("timeout", value: timeout, problem: "timeout should be a positive value")
         }
         let endpoint = entry["endpoint"]?.string ?? ""
-        guard !endpoint.isEmpty else { throw invalid("endpoint", "", "endpoint is a mandatory field for a kms") }
+        guard !endpoint.isEmpty else {
+            throw invalid("endpoint", value: "", problem: "endpoint is a mandatory field for a kms")
+        }
         guard endpoint.hasPrefix("unix:") else {
             let scheme = endpoint.contains(":") ? String(endpoint.prefix { $0 != ":" }) : ""
             let problem = "unsupported scheme \(GoSyntax.quoted(scheme)) for KMS provider, only unix is supported"
-            throw invalid("endpoint", endpoint, problem)
+            throw invalid("endpoint", value: endpoint, problem: problem)
         }
         guard entry["cachesize"] != 0 else {
             let problem = "cachesize should be a positive value, or negative to disable"
@@ -44,7 +46,7 @@ extension KMSPlugin.Settings {
             )
         case let other:
             let problem = "unsupported apiVersion apiVersion for KMS provider, only v1 and v2 are supported"
-            throw invalid("apiVersion", other, problem)
+            throw invalid("apiVersion", value: other, problem: problem)
         }
         // Two more slashes begin an authority, which is empty.
         let path = endpoint.dropFirst("unix:".count)

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// RBAC rule matching, and checks that rules cover other rules.
-enum PolicyRules {
+enum RuleMatching {
     /// True if the RBAC rule allows the request.
     static func allows(_ rule: RBACV1.PolicyRule, _ request: AuthorizationRequest) -> Bool {
         guard rule.verbs.contains(where: { $0 == "*" || $0 == request.verb }) else { return false }
