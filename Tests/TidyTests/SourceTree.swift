@@ -13,10 +13,22 @@ enum SourceTree {
         }
 
         /// Each line's number and code, without what follows `//`.
-        var code: [(number: Int, text: String)] {
-            self.lines.enumerated().map { index, line in
-                let text = line.range(of: "//").map { String(line[..<$0.lowerBound]) } ?? line
-                return (index + 1, text)
+        var code: [(number: Int, text: String)]
+
+        /// The top-level types that other files can see.
+        var types: [Substring] {
+            self.lines.filter { !$0.hasPrefix(" ") && !$0.hasPrefix("/") }.compactMap { line in
+                let words = SourceTree.words(in: line[...]).drop(while: ["package", "final", "indirect"].contains)
+                let isType = ["struct", "enum", "class", "actor", "protocol"].contains(words.first)
+                return isType ? words.dropFirst().first : nil
+            }
+        }
+
+        init(path: String, lines: [String]) {
+            self.path = path
+            self.lines = lines
+            self.code = lines.enumerated().map { index, line in
+                (index + 1, line.range(of: "//").map { String(line[..<$0.lowerBound]) } ?? line)
             }
         }
     }
@@ -26,6 +38,13 @@ enum SourceTree {
 
     static let sources = Self.files(under: "Sources")
     static let tests = Self.files(under: "Tests")
+
+    /// The identifiers, keywords and numbers in a text.
+    static func words(in text: Substring) -> [Substring] {
+        text.utf8.split { !Self.isOfName($0) }.map { Substring($0) }
+    }
+
+    static func isOfName(_ byte: UInt8) -> Bool { isalnum(Int32(byte)) != 0 || byte == UInt8(ascii: "_") }
 
     private static func files(under folder: String) -> [File] {
         let base = Self.root.appending(path: folder)
