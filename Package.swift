@@ -16,8 +16,6 @@ let nio = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let nioTLS = Target.Dependency.product(name: "NIOTLS", package: "swift-nio")
-let nioWebSocket = Target.Dependency.product(name: "NIOWebSocket", package: "swift-nio")
-let nioEmbedded = Target.Dependency.product(name: "NIOEmbedded", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
@@ -27,7 +25,6 @@ let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 let toml = Target.Dependency.product(name: "TOMLKit", package: "TOMLKit")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
-let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let deque = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
@@ -80,7 +77,6 @@ let package = Package(
         .package(url: "https://github.com/LebJe/TOMLKit.git", from: "0.6.0"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
         .package(url: "https://github.com/apple/swift-log.git", from: "1.16.0"),
-        .package(url: "https://github.com/apple/swift-metrics.git", from: "2.13.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", from: "2.13.0"),
         .package(url: "https://github.com/swiftlang/swift-subprocess.git", from: "1.0.0"),
         .package(url: "https://github.com/apple/swift-collections.git", from: "1.6.0"),
@@ -108,88 +104,84 @@ let package = Package(
         ),
         .target(name: "CLinux"),
         // Layer 1: values
-        library("Core", [logging]),
+        library("Core", []),
         library("CEL", ["Core"]),
-        library("Wire", ["Core", "CMessages", "CProtobufC"]),
+        library("Wire", ["CProtobufC", "CMessages"]),
         library("KubernetesAPI", ["Core", "CEL", "Wire", yams]),
         // Layer 2: engines
-        library("HTTP2", ["Core", "CNGHTTP2", nio]),
-        library("Streams", ["Core", "CZlib", nio, crypto]),
-        library("Raft", ["Core", "Wire", deque]),
+        library("HTTP2", ["CNGHTTP2", nio]),
+        library("Streams", ["CZlib", nio, crypto]),
+        library("Raft", ["Core", deque]),
         library("MVCC", ["Core", "Wire", deque, heap]),
-        library("DNSMessages", ["Core"]),
+        library("DNSMessages", []),
         // Layer 3: drivers
-        library("Linux", ["Core", "CLinux"]),
-        library("Identity", ["Core", "KubernetesAPI", crypto, x509, jwt, yams]),
+        library("Linux", ["CLinux", "Core"]),
+        library("Identity", ["Core", crypto, x509, jwt, yams]),
         library("Transport", ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]),
         library("RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
-        library("Archives", ["Linux", "CArchive", crypto]),
-        library("Storage", ["Core", "Wire", "Raft", "MVCC", "CLMDB", "CLinux"]),
+        library("Archives", ["CArchive", "Linux", crypto]),
+        library("Storage", ["CLMDB", "CLinux", "Raft", "MVCC"]),
         // Layer 4: platform
         library(
             "Store",
             [
-                "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Storage", "Transport", "RPC", "CCrypt",
-                nio, logging, metrics, deque, crypto, jwt,
+                "CCrypt", "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage",
+                nio, crypto, jwt, logging, deque,
             ]
         ),
         library(
             "KubernetesClient",
-            ["Core", "Wire", "KubernetesAPI", "Streams", "Transport", "Identity", nio, logging, hashTrees]
+            ["Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
         ),
         // Layer 5: components
         library(
             "APIServer",
             [
-                "Core", "CEL", "Wire", "KubernetesAPI", "Transport", "Streams", "Store", "Identity", "RPC", nio,
-                logging,
-                metrics, crypto, cryptoExtras, jwt,
+                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", "RPC", "Store", nio, crypto,
+                cryptoExtras, logging,
             ]
         ),
-        library("Scheduler", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", logging, metrics]),
-        library("Controllers", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Identity", logging, metrics]),
+        library("Scheduler", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", logging]),
+        library("Controllers", ["Core", "Wire", "KubernetesAPI", "Identity", "KubernetesClient", logging]),
         library(
             "Kubelet",
             [
-                "Core", "Wire", "KubernetesAPI", "KubernetesClient", "Linux", "RPC", "Transport", "Identity", nio,
-                nioPosix, logging, metrics, subprocess,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", nio,
+                nioPosix, logging, subprocess,
             ]
         ),
         library(
             "Runtime",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "RPC", "Transport", "Streams", "Archives", subprocess, crypto,
-                toml, nio, nioPosix, logging,
+                "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix,
+                crypto, toml, logging,
             ]
         ),
         library("Shim", ["Core", "Wire", "Linux"]),
         library(
             "Proxy",
-            ["Core", "KubernetesAPI", "KubernetesClient", "Linux", "Transport", nio, logging, metrics, subprocess]
+            ["Core", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
         ),
-        library(
-            "DNS",
-            ["Core", "DNSMessages", "KubernetesAPI", "KubernetesClient", "Linux", nio, nioPosix, logging, metrics]
-        ),
+        library("DNS", ["Core", "KubernetesAPI", "DNSMessages", "Linux", "KubernetesClient", nio, nioPosix, logging]),
         // Layer 6: faces
         library(
             "Bootstrap",
             [
-                "Core", "KubernetesAPI", "KubernetesClient", "Identity", "Linux", "Store", "APIServer", "Scheduler",
-                "Controllers", "Kubelet",
-                "Runtime", "Proxy", "DNS", "Transport", "RPC", arguments, logging, nio, signals, subprocess,
+                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "RPC", "Store",
+                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", nio,
+                arguments, logging, signals, subprocess,
             ]
         ),
         library(
             "CommandLineTool",
             [
-                "Core", "Wire", "KubernetesAPI", "KubernetesClient", "Identity", "Linux", "Streams", "Transport",
-                "Archives", arguments, logging, nio, nioPosix, signals,
+                "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Identity", "Transport", "Archives",
+                "KubernetesClient", nio, nioPosix, arguments, logging, signals,
             ]
         ),
         // Layer 7: executables
         program("martlet", ["Bootstrap", "CommandLineTool", arguments]),
-        program("mctl", ["CommandLineTool", arguments]),
+        program("mctl", ["CommandLineTool"]),
         .executableTarget(
             name: "containerd-shim-martlet-v1",
             dependencies: ["Shim"],
@@ -203,7 +195,7 @@ let package = Package(
                 )
             ]
         ),
-        program("protoc-gen-martlet", ["CDescriptors", "CProtobufC"]),
+        program("protoc-gen-martlet", ["CProtobufC", "CDescriptors"]),
         // Tests
         .target(name: "TestSupport", dependencies: ["Core", "Linux"], path: "Tests/Testing", swiftSettings: strict),
         .target(
@@ -215,104 +207,94 @@ let package = Package(
         .target(
             name: "Fuzzing",
             dependencies: [
-                "APIServer", "CEL", "Core", "DNSMessages", "HTTP2", "KubernetesAPI", "RPC", "Streams", "Wire", nio,
+                "Core", "CEL", "Wire", "KubernetesAPI", "HTTP2", "Streams", "DNSMessages", "RPC", "APIServer", nio,
             ],
             path: "Tests/Fuzzing",
             swiftSettings: strict
         ),
-        tests("FuzzTests", ["Core", "Fuzzing"], resources: [.copy("Corpus")]),
+        tests("FuzzTests", ["Fuzzing"], resources: [.copy("Corpus")]),
         tests("CoreTests", ["Core"]),
-        tests("CELTests", ["CEL", "Core"]),
-        tests("WireTests", ["Core", "Wire", "TestSupport"]),
-        tests("KubernetesAPITests", ["CEL", "Core", "KubernetesAPI", "TestSupport", "Wire"]),
-        tests("HTTP2Tests", ["Core", "HTTP2", "TestSupport", "TransportTestSupport", nio]),
-        tests("StreamsTests", ["Core", "Streams", "TestSupport", nio]),
-        tests("RaftTests", ["Core", "Raft", "TestSupport", "Wire"]),
-        tests("MVCCTests", ["Core", "MVCC", "TestSupport", "Wire"]),
-        tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"]),
-        tests("LinuxTests", ["Core", "Linux", "TestSupport"]),
-        tests("IdentityTests", ["Core", "Identity", "TestSupport", "KubernetesAPI"]),
+        tests("CELTests", ["Core", "CEL"]),
+        tests("WireTests", ["Wire"]),
+        tests("KubernetesAPITests", ["Core", "CEL", "Wire", "KubernetesAPI"]),
+        tests("HTTP2Tests", ["Core", "HTTP2", "TransportTestSupport", nio]),
+        tests("StreamsTests", ["Core", "Streams", nio]),
+        tests("RaftTests", ["Core", "Raft", "TestSupport"]),
+        tests("MVCCTests", ["Core", "MVCC"]),
+        tests("DNSMessagesTests", ["Core", "DNSMessages"]),
+        tests("LinuxTests", ["Linux"]),
+        tests("IdentityTests", ["Core", "Identity"]),
         tests(
             "TransportTests",
-            [
-                "Core", "Transport", "TestSupport", "TransportTestSupport", "HTTP2", "Streams", "Identity", nio,
-                nioPosix, logging, subprocess,
-            ]
+            ["Core", "HTTP2", "Streams", "Identity", "Transport", "TransportTestSupport", nio, logging, subprocess]
         ),
-        tests("RPCTests", ["Core", "RPC", "TestSupport", "Wire", "Transport", nio, nioPosix, logging]),
-        tests("StorageTests", ["Core", "Storage", "TestSupport", "Raft", "MVCC", "Wire"]),
+        tests("RPCTests", ["Core", "Wire", "Transport", "RPC", nio, nioPosix, logging]),
+        tests("StorageTests", ["Core", "Raft", "MVCC", "Storage"]),
         tests(
             "StoreTests",
             [
-                "Core", "Store", "TestSupport", "TransportTestSupport", "Wire", "KubernetesAPI", "RPC", "Transport",
-                "Storage", "MVCC", "Identity", nio, logging, crypto,
+                "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport",
+                "TransportTestSupport", nio, crypto, logging,
             ]
         ),
         tests(
             "StoreSimulationTests",
-            ["Core", "Store", "TestSupport", "Wire", "Storage", "MVCC", "Raft", heap, logging]
+            ["Core", "Wire", "Raft", "MVCC", "Storage", "Store", "TestSupport", logging, heap]
         ),
         tests(
             "KubernetesClientTests",
-            ["Core", "KubernetesClient", "TestSupport", "KubernetesAPI", "Wire", "Identity", "Transport", nio]
+            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", nio]
         ),
         tests(
             "APIServerTests",
             [
-                "Core", "APIServer", "TestSupport", "KubernetesAPI", "Wire", "Store", "Transport", "Streams",
-                "Identity", "RPC", "KubernetesClient", crypto, x509,
+                "Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
+                "APIServer", "TestSupport", nio, crypto, x509, logging,
             ],
             resources: [.copy("Parity/Transcripts")]
         ),
-        tests("SchedulerTests", ["Core", "Wire", "Scheduler", "TestSupport", "KubernetesAPI", "KubernetesClient"]),
+        tests("SchedulerTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Scheduler"]),
         tests(
             "ControllersTests",
             [
-                "Core", "Wire", "Controllers", "TestSupport", "KubernetesAPI", "KubernetesClient", "Scheduler",
-                "APIServer", "Store", "Identity", "Transport", nio, logging, crypto, x509,
+                "Core", "Wire", "KubernetesAPI", "Identity", "Transport", "Store", "KubernetesClient", "APIServer",
+                "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
             ]
         ),
         tests(
             "KubeletTests",
             [
-                "Core", "Kubelet", "TestSupport", "KubernetesAPI", "Wire", "KubernetesClient", "Linux", "RPC",
-                "Transport", "APIServer", "Controllers", "Identity", "Store", logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
+                "APIServer", "Controllers", "Kubelet", "TestSupport", nio, logging,
             ]
         ),
         tests(
             "RuntimeTests",
             [
-                "Core", "Identity", "KubernetesAPI", "Runtime", "TestSupport", "Wire", "RPC", "Linux", "Transport", nio,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime", "TestSupport", nio,
                 nioPosix, logging,
             ]
         ),
-        tests("ShimTests", ["Core", "Shim", "TestSupport", "Wire", "Linux"]),
-        tests("ProxyTests", ["Core", "Proxy", "TestSupport", "KubernetesAPI", "KubernetesClient", logging]),
-        tests(
-            "DNSTests",
-            ["Core", "DNS", "TestSupport", "DNSMessages", "KubernetesAPI", "KubernetesClient", nio, nioPosix]
-        ),
+        tests("ShimTests", ["Wire", "Shim"]),
+        tests("ProxyTests", ["Wire", "KubernetesAPI", "Proxy", logging]),
+        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "DNS", nio, nioPosix]),
         tests(
             "CommandLineToolTests",
-            [
-                "Core", "Wire", "CommandLineTool", "TestSupport", "KubernetesAPI", "KubernetesClient", "Transport",
-                arguments,
-                nio,
-            ]
+            ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]
         ),
-        tests("TidyTests", ["Core"]),
+        tests("TidyTests", []),
         tests(
             "NodeTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Archives", "Runtime", "Kubelet", "RPC", "Transport",
-                "TestSupport", logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime", nio,
+                logging,
             ]
         ),
         tests(
             "ClusterTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", "Bootstrap",
-                "TestSupport", logging,
+                "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer", "Kubelet",
+                "Bootstrap", "TestSupport", arguments, logging,
             ],
             resources: [.copy("Patterns")]
         ),
