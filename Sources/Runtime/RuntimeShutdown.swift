@@ -16,7 +16,7 @@ package enum RuntimeShutdown {
         let pods = engine.records.sandboxes.all
         for isSystem in [false, true] {
             try await withThrowingDiscardingTaskGroup { group in
-                for pod in pods where (pod.config.metadata?.namespace == "kube-system") == isSystem {
+                for pod in pods where (pod.config.metadata.namespace == "kube-system") == isSystem {
                     group.addTask { try await Self.stop(pod.id, in: engine) }
                 }
             }

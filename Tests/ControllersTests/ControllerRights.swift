@@ -21,7 +21,7 @@ enum ControllerRights {
         if !result.events.isEmpty || result.writes.contains(where: { $0.onSuccess != nil || $0.onFailure != nil }) {
             requests.append(Self.request("create", CoreV1.Event.resource, ObjectKey(name: "")))
         }
-        return requests.filter { request in !rules.contains { RoleRules.allows($0, request) } }.map {
+        return requests.filter { request in !rules.contains { RuleMatching.allows($0, request) } }.map {
             "\(role) may not \($0.verb) \($0.fullResource)"
         }
     }

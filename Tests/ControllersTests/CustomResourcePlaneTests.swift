@@ -152,7 +152,7 @@ struct CustomResourcePlaneTests {
                     Self.widgets,
                     namespace: "default",
                     name: name,
-                    patchType: .apply,
+                    type: .apply,
                     bytes: object.encoded,
                     options: options
                 )

@@ -18,7 +18,9 @@ enum SourceTree {
         /// The top-level types that other files can see.
         var types: [Substring] {
             self.lines.filter { !$0.hasPrefix(" ") && !$0.hasPrefix("/") }.compactMap { line in
-                let words = SourceTree.words(in: line[...]).drop(while: ["package", "final", "indirect"].contains)
+                let words = SourceTree.words(in: line[...]).drop {
+                    $0 == "package" || $0 == "final" || $0 == "indirect"
+                }
                 let isType = ["struct", "enum", "class", "actor", "protocol"].contains(words.first)
                 return isType ? words.dropFirst().first : nil
             }

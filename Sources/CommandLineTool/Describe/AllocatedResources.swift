@@ -19,7 +19,7 @@ struct AllocatedResources {
         let rows = self.pods.map { pod -> [String] in
             let age = HumanDuration.age(of: pod.metadata.creationTimestamp, at: now)
             let amounts = ["cpu", "memory"].flatMap { name in
-                [self.share(name, [pod]) { $0.requests }, self.share(name, [pod]) { $0.limits }]
+                [self.share(name, pods: [pod]) { $0.requests }, self.share(name, pods: [pod]) { $0.limits }]
             }
             return [pod.metadata.namespace, pod.metadata.name, ""] + amounts + [age]
         }
@@ -36,10 +36,13 @@ struct AllocatedResources {
     private func totals() -> [[String]] {
         let large = self.allocatable.keys.filter { $0.hasPrefix("hugepages-") }.sorted()
         let shared = (["cpu", "memory", "ephemeral-storage"] + large).map { name in
-            [name, self.share(name, self.pods) { $0.requests }, self.share(name, self.pods) { $0.limits }]
+            [name, self.share(name, pods: self.pods) { $0.requests }, self.share(name, pods: self.pods) { $0.limits }]
         }
         let extended = self.allocatable.keys.filter { $0.contains("/") }.sorted().map { name in
-            [name, "\(self.sum(name, self.pods) { $0.requests })", "\(self.sum(name, self.pods) { $0.limits })"]
+            [
+                name, "\(self.sum(name, pods: self.pods) { $0.requests })",
+                "\(self.sum(name, pods: self.pods) { $0.limits })",
+            ]
         }
         return shared + extended
     }

@@ -26,7 +26,7 @@ extension JSONTree {
         case .set, .keyed:
             let (lives, configs) = (live.array ?? [], config.array ?? [])
             if lives.isEmpty, configs.isEmpty { return config }
-            let merged = Self.merge(live: lives, config: configs, schema: JSONTree(config, schema))
+            let merged = Self.merge(lives: lives, configs: configs, list: JSONTree(config, schema))
             if merged.isEmpty { return nil }
             return .array(merged)
         }
