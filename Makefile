@@ -4,8 +4,9 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
+PROGRAMS_NEEDED := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    pkg-config runc crun containernetworking-plugins nftables iptables iproute2 conntrack busybox-static
+    pkg-config crun $(PROGRAMS_NEEDED)
 PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
@@ -15,9 +16,11 @@ DEBUG_FLAGS := --disable-index-store -Xswiftc -gline-tables-only -Xcc -g0
 ifdef WHOLE_MODULES
 DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
 endif
+# The Swift runtime is linked in, so that the programs run where there is no toolchain.
+RELEASE_FLAGS := -c release --static-swift-stdlib -Xswiftc -gline-tables-only -Xcc -g0
 UP_FLAGS ?=
 
-.PHONY: help deps test-deps build release test test-long lint format generate bench bench-store bench-api bench-node soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-node soak pause simulate fuzz up reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -42,9 +45,15 @@ build: deps ## Build everything for debugging.
 	swift build $(DEBUG_FLAGS)
 
 release: deps ## Build the programs for use.
-	swift build -c release --product martlet
-	swift build -c release --product mctl
-	swift build -c release --product containerd-shim-martlet-v1
+	@[ -e .build/release/martlet ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
+	    "modules: about 25 minutes of processor time, of which $$(nproc) cores share most."
+	swift build $(RELEASE_FLAGS) --product martlet
+	swift build $(RELEASE_FLAGS) --product mctl
+	swift build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
+
+package: release ## Make a Debian package and an archive for /usr/local in .build/package.
+	$(call install,dpkg-dev jq)
+	Sources/Packaging/package.sh .build/release .build/package $(PROGRAMS_NEEDED)
 
 lint: ## Hold the sources against .swift-format.
 	swift format lint --strict --parallel --recursive $(FORMATTED)
