@@ -120,12 +120,8 @@ extension [UInt8] {
     /// Writes a number with zeros before it.
     fileprivate mutating func append(_ number: Int, width: Int, after sign: Unicode.Scalar? = nil) {
         if let sign { self.append(UInt8(ascii: sign)) }
-        var unit = 1
-        for _ in 1..<width { unit *= 10 }
-        while unit > 0 {
-            self.append(UInt8(ascii: "0") + UInt8(number / unit % 10))
-            unit /= 10
-        }
+        if width > 1 { self.append(number / 10, width: width - 1) }
+        self.append(UInt8(ascii: "0") + UInt8(number % 10))
     }
 }
 

@@ -30,7 +30,7 @@ final class JSONLayout: Sendable {
         let label: FieldSchema.Label
         /// The place of a message's shape; -1 for other fields.
         let inner: Int
-        /// `"name":`
+        /// The bytes of `"name":` in `text`, from the start of a block on.
         let name: Range<Int>
         let isInline: Bool
         let isPointer: Bool
@@ -54,8 +54,8 @@ final class JSONLayout: Sendable {
     let shapes: [Shape]
     let fields: [Field]
     let places: [Int16]
-    /// The names, one after the other.
-    let text: [UInt8]
+    /// The names in blocks of 16 bytes, which are copied without a call.
+    let text: [SIMD16<UInt8>]
     /// The messages that the shapes are of.
     let schemas: [MessageSchema]
 
@@ -103,6 +103,7 @@ final class JSONLayout: Sendable {
                         isTyped: MessageJSONEncoder.isTyped(field, in: schema)
                     )
                 )
+                text += repeatElement(0, count: -text.count & 15)
             }
             shapes.append(
                 Shape(
@@ -115,7 +116,7 @@ final class JSONLayout: Sendable {
         self.shapes = shapes
         self.fields = fields
         self.places = places
-        self.text = text
+        self.text = stride(from: 0, to: text.count, by: 16).map { SIMD16(text[$0..<$0 + 16]) }
         self.schemas = schemas
     }
 }

@@ -49,10 +49,22 @@ extension UnsafeBufferPointer<UInt8> {
     /// Every byte is of ASCII and stands for itself in JSON, as nearly all are.
     var isPlain: Bool {
         guard self.count >= 8 else { return self.allSatisfy { $0 < 0x80 && !Self.isSpecial($0) } }
-        // Without a branch in the loop the compiler tests several words at once.
-        var marks = self.plainMarks(at: self.count - 8)
-        for word in 0..<self.count / 8 { marks &= self.plainMarks(at: word &* 8) }
-        return marks == Self.tops
+        guard self.count >= 16 else { return self.plainMarks(at: 0) & self.plainMarks(at: self.count - 8) == Self.tops }
+        var special = self.specialBytes(at: self.count - 16)
+        for block in 0..<self.count / 16 { special .|= self.specialBytes(at: block &* 16) }
+        return special == SIMDMask(repeating: false)
+    }
+
+    /// Tests sixteen bytes together. Those beyond ASCII are negative; `"` and `&` differ in one bit, as do `<` and `>`.
+    @inline(__always)
+    private func specialBytes(at index: Int) -> SIMDMask<SIMD16<Int8>> {
+        typealias Block = SIMD16<Int8>
+        let bytes = UnsafeRawBufferPointer(self).loadUnaligned(fromByteOffset: index, as: Block.self)
+        var special = bytes .< Block(repeating: 0x20)
+        special .|= bytes .== Block(repeating: 0x5C)
+        special .|= (bytes | Block(repeating: 4)) .== Block(repeating: 0x26)
+        special .|= (bytes | Block(repeating: 2)) .== Block(repeating: 0x3E)
+        return special
     }
 
     /// Finds the next byte that may need escaping in JSON.

@@ -86,8 +86,8 @@ package struct ProtobufJSONEncoder: ~Copyable {
     }
 
     private mutating func digits(_ number: some BinaryInteger) {
-        var text = String(number)
-        text.withUTF8 { self.output.append(contentsOf: $0) }
+        if number < 0 { self.raw("-") }
+        self.output.append(digitsOf: UInt64(number.magnitude))
     }
 
     @inline(__always)
@@ -166,7 +166,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
             guard Self.wireType(field) == UInt8(tag & 7) else { throw Unreadable() }
             let last = self.lasts[base + place]
             // Of a value the last occurrence counts; messages are merged.
-            if last >= 0, field.label == .singular, field.kind != .message {
+            if last >= 0, case .singular = field.label, field.kind != .message {
                 self.spans[last] = content
                 continue
             }
@@ -178,7 +178,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
     }
 
     private static func wireType(_ field: JSONLayout.Field) -> UInt8 {
-        if field.label == .map { return 2 }
+        if case .map = field.label { return 2 }
         return switch field.kind {
         case .bool, .int32, .int64, .uint32, .uint64: 0
         case .double: 1
@@ -197,11 +197,16 @@ package struct ProtobufJSONEncoder: ~Copyable {
         depth: Int
     ) throws(Unreadable) {
         if field.isInline { return try self.fields(field.inner, chain: found, isFirst: &isFirst, depth: depth + 1) }
-        let isSet = found >= 0 && (field.label != .singular || field.isPointer || !self.isZero(field.kind, found))
+        let isValue = if case .singular = field.label { !field.isPointer } else { false }
+        let isSet = found >= 0 && (!isValue || !self.isZero(field.kind, found))
         if !isSet, field.isLeftOut { return }
         if !isFirst { self.raw(",") }
         isFirst = false
-        self.layout.text.withUnsafeBufferPointer { self.output.append(contentsOf: .init(rebasing: $0[field.name])) }
+        let end = self.output.count + field.name.count
+        for block in field.name.lowerBound / 16..<(field.name.upperBound + 15) / 16 {
+            self.output.append(block: self.layout.text[block])
+        }
+        self.output.truncate(to: end)
         guard isSet else { return try self.absent(field, depth: depth) }
         switch field.label {
         case .singular: try self.value(field, found, depth: depth)
@@ -235,7 +240,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
     }
 
     private mutating func absent(_ field: JSONLayout.Field, depth: Int) throws(Unreadable) {
-        guard field.label == .singular else { return self.raw(field.isItems ? "[]" : "null") }
+        guard case .singular = field.label else { return self.raw(field.isItems ? "[]" : "null") }
         guard !field.isPointer else { return self.raw("null") }
         switch field.kind {
         case .message: try self.object(field.inner, -1, depth: depth + 1)

@@ -59,3 +59,16 @@ struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
         (self.storage, self.capacity) = (larger, capacity)
     }
 }
+
+extension ScratchList<UInt8> {
+    @inline(__always)
+    mutating func append(block: SIMD16<UInt8>) {
+        UnsafeMutableRawPointer(self.extend(by: 16)).storeBytes(of: block, as: SIMD16<UInt8>.self)
+    }
+
+    /// Appends a number in decimal.
+    mutating func append(digitsOf number: UInt64) {
+        if number >= 10 { self.append(digitsOf: number / 10) }
+        self.append(UInt8(ascii: "0") + UInt8(number % 10))
+    }
+}

@@ -43,8 +43,20 @@ final class LMDBTransaction {
         in tree: Tree,
         _ body: (Span<UInt8>) throws(Failure) -> Result
     ) throws(Failure) -> LMDBLookup<Result> {
+        try self.with(key.span.bytes, in: tree, body)
+    }
+
+    /// The same for a key that needs no allocation.
+    func with<Result, Failure: Error>(
+        _ key: RawSpan,
+        in tree: Tree,
+        _ body: (Span<UInt8>) throws(Failure) -> Result
+    ) throws(Failure) -> LMDBLookup<Result> {
         var value = MDB_val()
-        let result = self.call(key) { key in mdb_get(self.transaction, tree.rawValue, &key, &value) }
+        let result = key.withUnsafeBytes { bytes in
+            var key = MDB_val(mv_size: bytes.count, mv_data: UnsafeMutableRawPointer(mutating: bytes.baseAddress))
+            return self.environment.call { mdb_get(self.transaction, tree.rawValue, &key, &value) }
+        }
         switch result {
         case 0: return .found(try body(Self.buffer(value).span))
         case MDB_NOTFOUND: return .absent

@@ -71,16 +71,16 @@ package class KeyspaceView: KeyspaceReader {
         at revision: Revision,
         _ body: (Span<UInt8>) throws(MVCCError) -> Result
     ) throws(MVCCError) -> Result? {
-        let lookup = try self.transaction.with(Self.encode(revision), in: self.trees.records) {
+        // The lookup is not generic, which would cost a search for its metadata with each record.
+        var result: Result?
+        let key = Self.key(of: revision)
+        let lookup: LMDBLookup<Void> = try self.transaction.with(key.span.bytes, in: self.trees.records) {
             bytes throws(MVCCError) in
             guard RecordChecksum.holds(for: bytes, at: revision) else { throw self.refusal(of: revision) }
-            return try body(bytes)
+            result = try body(bytes)
         }
-        return switch lookup {
-        case .found(let result): result
-        case .absent: nil
-        case .failed(let error): throw MVCCError(error)
-        }
+        if case .failed(let error) = lookup { throw MVCCError(error) }
+        return result
     }
 
     package func visitRecords(
@@ -124,11 +124,16 @@ package class KeyspaceView: KeyspaceReader {
     }
 
     static func encode(_ revision: Revision) -> [UInt8] {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(12)
-        bytes.append(bigEndian: UInt64(bitPattern: revision.main))
-        bytes.append(bigEndian: UInt32(bitPattern: revision.sub))
-        return bytes
+        let key = Self.key(of: revision)
+        return key.span.withUnsafeBytes { Array($0) }
+    }
+
+    /// A record's key: the main revision in eight bytes and the sub-revision in four, big-endian.
+    private static func key(of revision: Revision) -> InlineArray<3, UInt32> {
+        [
+            UInt32(truncatingIfNeeded: revision.main >> 32).bigEndian,
+            UInt32(truncatingIfNeeded: revision.main).bigEndian, UInt32(bitPattern: revision.sub).bigEndian,
+        ]
     }
 }
 
