@@ -3,6 +3,7 @@ import KubernetesAPI
 import Store
 import Testing
 import Transport
+import Wire
 
 /// The objects that every cluster has, after somebody deleted or changed them.
 struct OwnObjectsTests {
@@ -110,6 +111,29 @@ struct OwnObjectsTests {
             _ = try await store.delete(Array("/registry/masterleases/192.0.2.2".utf8), expectedModRevision: nil)
             try await eventually { try await !server.send("GET", endpoints).text.contains("192.0.2.2") }
             #expect(try await server.send("GET", endpoints).text.contains("192.0.2.1"))
+        }
+    }
+
+    /// Servers that start together on an empty store find it so, for a moment.
+    @Test func aServerStartsThoughItsClusterIPIsAllocated() async throws {
+        let store = MemoryStore()
+        let holder = CoreV1.Service {
+            $0.metadata.name = "holder"
+            $0.metadata.namespace = "default"
+            $0.spec.type = "ClusterIP"
+            $0.spec.clusterIP = "10.96.0.1"
+            $0.spec.clusterIPs = ["10.96.0.1"]
+        }
+        let key = Array("/registry/services/specs/default/holder".utf8)
+        _ = try await store.put(key, ObjectEnvelope(holder.underlying).bytes())
+        try await TestServer.run(store: store) {
+            $0.advertiseAddress = "192.0.2.1"
+            $0.ownObjectsInterval = .milliseconds(100)
+        } _: { server in
+            let services = "/api/v1/namespaces/default/services/"
+            #expect(try await server.send("GET", services + "kubernetes").status == 404)
+            #expect(try await server.send("DELETE", services + "holder").status == 200)
+            try await eventually { try await server.send("GET", services + "kubernetes").status == 200 }
         }
     }
 }

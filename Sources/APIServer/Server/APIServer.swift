@@ -217,7 +217,7 @@ package final class APIServer: Sendable {
     private func serve() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             await self.encryption?.prepare()
-            group.addPart("watch hubs") { await self.service.watchCaches.run() }
+            group.addPart("watch caches") { await self.service.watchCaches.run() }
             group.addPart("compaction") {
                 await Compactor(store: self.service.store, logger: self.logger).run()
             }

@@ -32,14 +32,23 @@ struct ClusterBootstrap: Sendable {
         try await FlowObjects(service: self.service).make()
         // Only now: later the numbers of services that are being made would be taken for free.
         try await self.allocation.repair(from: self.service.stored)
-        try await self.announcement?.keep()
+        try await self.announcement?.keepEndpoints()
+        do {
+            try await self.announcement?.keepService()
+        } catch let error as StatusError where error.status.details?.causes.first?.field == "spec.clusterIPs" {
+            // A server that starts beside this one has allocated the address, and is about to store the Service.
+        }
     }
 
     /// Brings back what was deleted or changed, until the task is cancelled.
     /// - Parameter steps: what is kept beside the objects of which there are few.
     func keep(_ steps: [Step], logger: Logger) async {
         // Namespaces come first: nothing can be made in one that is missing.
-        let steps = [Step { try await self.makeCommon() }, Step { try await self.announcement?.keep() }] + steps
+        let steps =
+            [
+                Step { try await self.makeCommon() }, Step { try await self.announcement?.keepService() },
+                Step { try await self.announcement?.keepEndpoints() },
+            ] + steps
         // By the steps' places, in which generation nothing was left to do.
         var settled: [Int: UInt64] = [:]
         while (try? await ContinuousClock().sleep(for: self.interval)) != nil {

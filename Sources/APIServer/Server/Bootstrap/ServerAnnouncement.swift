@@ -13,8 +13,8 @@ struct ServerAnnouncement: Sendable {
     /// The leases that track the other API servers; nil if there are none.
     let leases: ServerLeases?
 
-    /// Makes what is missing, and corrects what says something else.
-    func keep() async throws {
+    /// Creates the Service, or corrects it.
+    func keepService() async throws {
         let wanted = self.kubernetes
         try await self.service.ensure(wanted)
         let call = try self.service.internalCall(CoreV1.Service.self, namespace: Self.namespace, name: Self.name)
@@ -25,6 +25,10 @@ struct ServerAnnouncement: Sendable {
             kept.spec.selector = [:]
             return kept.underlying
         }
+    }
+
+    /// Renews this server's lease, and writes the Endpoints and the EndpointSlice of all that have one.
+    func keepEndpoints() async throws {
         let addresses = try await self.leases?.renew() ?? [self.address]
         try await self.service.put(self.endpoints(addresses))
         try await self.service.put(self.slice(addresses))
