@@ -13,8 +13,10 @@ struct APIServerPartsTests {
         #expect(ranks["APIServer"] == 3)
         let found = files.flatMap { file, rank in
             file.code.flatMap { number, text in
-                SourceTree.words(in: text[...]).filter { ranks[$0, default: 0] > rank }
-                    .map { "\(file.path):\(number): \($0)" }
+                SourceTree.words(in: text[...]).filter {
+                    ranks[$0, default: 0] > rank && text[..<$0.startIndex].last != "."
+                }
+                .map { "\(file.path):\(number): \($0)" }
             }
         }
         #expect(found.isEmpty, "\(found.joined(separator: "\n"))")

@@ -39,7 +39,7 @@ struct NamingTests {
     }
 
     @Test func bareParametersAreCounted() {
-        let code = "func f<T>(_ a: T, b: (_ c: Int) -> Int, _ d: Int) { g(1) { _ in } } init?(_ e: Int)"
+        let code = "func f<T>(_ a: T, b: (_ c: Int) -> Int = { _ in 1 }, _ d: Int) { g(1) { _ in } } init?(_ e: Int)"
         #expect(Self.bareParameterCounts(code) == [2, 1])
     }
 
@@ -47,6 +47,7 @@ struct NamingTests {
     private static func bareParameterCounts(_ code: String) -> [Int] {
         var counts: [Int] = []
         var word: [UInt8] = []
+        var followsUnderscore = false
         // Nil outside of a signature.
         var depth: Int?
         for byte in code.utf8 {
@@ -58,7 +59,8 @@ struct NamingTests {
                 counts.append(0)
                 depth = 0
             }
-            if depth == 1, word == [UInt8(ascii: "_")] { counts[counts.count - 1] += 1 }
+            if depth == 1, followsUnderscore, byte == UInt8(ascii: ":") { counts[counts.count - 1] += 1 }
+            followsUnderscore = word.count == 1 && word[0] == UInt8(ascii: "_")
             if byte == UInt8(ascii: "(") { depth? += 1 }
             if byte == UInt8(ascii: ")") { depth = depth.flatMap { $0 > 1 ? $0 - 1 : nil } }
             if !word.isEmpty { word.removeAll(keepingCapacity: true) }
