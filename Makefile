@@ -4,9 +4,9 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
-PROGRAMS_NEEDED := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static
+RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static ca-certificates
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    pkg-config crun $(PROGRAMS_NEEDED)
+    pkg-config crun $(RUN_PACKAGES)
 PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
@@ -46,14 +46,14 @@ build: deps ## Build everything for debugging.
 
 release: deps ## Build the programs for use.
 	@[ -e .build/release/martlet ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
-	    "modules: about 25 minutes of processor time, of which $$(nproc) cores share most."
+	    "modules: about 30 minutes of processor time, of which $$(nproc) cores share most."
 	swift build $(RELEASE_FLAGS) --product martlet
 	swift build $(RELEASE_FLAGS) --product mctl
 	swift build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
 
 package: release ## Make a Debian package and an archive for /usr/local in .build/package.
 	$(call install,dpkg-dev jq)
-	Sources/Packaging/package.sh .build/release .build/package $(PROGRAMS_NEEDED)
+	Sources/Packaging/package.sh .build/release .build/package $(RUN_PACKAGES)
 
 lint: ## Hold the sources against .swift-format.
 	swift format lint --strict --parallel --recursive $(FORMATTED)

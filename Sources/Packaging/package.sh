@@ -31,7 +31,7 @@ done
 moment=$(git -C "$here" log -1 --format=%ct 2>/dev/null || date +%s)
 version=$("$usr/bin/martlet" --version | grep -oE -m 1 '[0-9]+\.[0-9]+\.[0-9]+')+$(date -ud "@$moment" +%Y%m%d%H%M)
 architecture=$(dpkg --print-architecture)
-libraries=$(cd "$work" && touch debian/control && dpkg-shlibdeps --warnings=0 -O martlet shim | cut -d = -f 2-)
+libraries=$(cd "$work" && touch debian/control && dpkg-shlibdeps -O root/usr/bin/martlet | cut -d = -f 2-)
 install "$here"/{postinst,prerm,postrm} "$work/root/DEBIAN"
 cat > "$work/root/DEBIAN/control" << END
 Package: martlet
