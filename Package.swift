@@ -296,7 +296,7 @@ let package = Package(
                 "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer", "Kubelet",
                 "Bootstrap", "TestSupport", arguments, logging,
             ],
-            resources: [.copy("Patterns")]
+            resources: [.copy("Patterns"), .copy("described.yaml")]
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.

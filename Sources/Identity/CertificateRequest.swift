@@ -13,6 +13,10 @@ package struct CertificateRequest: Sendable {
     package let dnsNames: [String]
     /// The IP addresses that are asked for.
     package let ipAddresses: [String]
+    /// The email addresses that are asked for.
+    package private(set) var emailAddresses: [String] = []
+    /// The URIs that are asked for.
+    package private(set) var uris: [String] = []
     /// True if SANs of other types (email addresses, URIs) are requested.
     package let hasOtherNames: Bool
     let request: CertificateSigningRequest
@@ -43,6 +47,8 @@ package struct CertificateRequest: Sendable {
                     if let address = IPAddress(bytes: Array(octets.bytes)) { ipAddresses.append(address.description) }
                 default: hasOtherNames = true
                 }
+                if case .rfc822Name(let text) = name { self.emailAddresses.append(text) }
+                if case .uniformResourceIdentifier(let text) = name { self.uris.append(text) }
             }
             self.commonName = commonName
             self.organizations = organizations
@@ -55,5 +61,10 @@ package struct CertificateRequest: Sendable {
         } catch {
             throw IdentityError(.invalidCertificate, "read a signing request", cause: error)
         }
+    }
+
+    /// The subject's values of the X.520 attribute type 2.5.4.`number`, in order.
+    package func subjectValues(ofType number: UInt) -> [String] {
+        self.request.subject.flatMap { $0 }.filter { $0.type == [2, 5, 4, number] }.map(\.value.description)
     }
 }

@@ -50,3 +50,10 @@ extension ProtobufEnum {
 
     package var fieldValue: Value { .int(Int64(self.rawValue)) }
 }
+
+extension Message {
+    /// The message as a value of its type; nil when it is of another.
+    package func `as`<T: TypedMessage>(_ type: T.Type) -> T? {
+        self.schema == type.schema ? T(underlying: self) : nil
+    }
+}

@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import Wire
 
 /// Tells whether a write is one that a webhook or a policy is about, and in which version it is to see the object.
 struct AdmissionMatcher: Sendable {

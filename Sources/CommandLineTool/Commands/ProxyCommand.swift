@@ -33,6 +33,9 @@ struct ProxyCommand: SessionCommand {
     @Flag(name: .long, help: "Put the path of the context's server before each request's.") var appendServerPath = false
 
     func run(_ session: Session) async throws {
+        guard UInt16(exactly: self.port) != nil else {
+            throw CommandError("listen tcp: address \(self.port): invalid port")
+        }
         guard self.unixSocket.isEmpty || self.port == Self.defaultPort else {
             throw CommandError("cannot set --unix-socket and --port at the same time")
         }

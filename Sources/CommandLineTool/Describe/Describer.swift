@@ -22,8 +22,30 @@ struct Describer {
             let events = try await self.events(of: object, resource)
             if let text = try await self.workload(message, events) { return text }
             if let text = try await self.other(message, events) { return text }
+            if let text = Self.standalone(message, events) { return text }
             return GeneralDescription(object: object).text(events)
         }
+    }
+
+    /// Describes the kinds that need no other object; nil for the rest.
+    private static func standalone(_ object: Message, _ events: [[String]]) -> String? {
+        var out = Description()
+        if let range = object.as(CoreV1.LimitRange.self) { out.write(range) }
+        if let quota = object.as(CoreV1.ResourceQuota.self) { out.write(quota) }
+        if let policy = object.as(NetworkingV1.NetworkPolicy.self) { out.write(policy) }
+        // Those are shown without events.
+        guard out.text.isEmpty else { return out.formatted }
+        if let endpoints = object.as(CoreV1.Endpoints.self) { out.write(endpoints) }
+        if let slice = object.as(DiscoveryV1.EndpointSlice.self) { out.write(slice) }
+        if let autoscaler = object.as(AutoscalingV2.HorizontalPodAutoscaler.self) { out.write(autoscaler) }
+        if let signing = object.as(CertificatesV1.CertificateSigningRequest.self) { out.write(signing) }
+        if let ingress = object.as(NetworkingV1.IngressClass.self) { out.write(ingress) }
+        if let priority = object.as(SchedulingV1.PriorityClass.self) { out.write(priority) }
+        if let storage = object.as(StorageV1.StorageClass.self) { out.write(storage) }
+        if let node = object.as(StorageV1.CSINode.self) { out.write(node) }
+        guard !out.text.isEmpty else { return nil }
+        out.events(events)
+        return out.formatted
     }
 
     /// Describes a pod or workload; nil for other kinds.

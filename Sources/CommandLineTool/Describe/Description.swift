@@ -12,6 +12,14 @@ struct Description {
         self.text += String(repeating: "  ", count: level) + cells.joined(separator: "\t") + "\n"
     }
 
+    /// Name, namespace, labels and annotations.
+    mutating func metadata(_ metadata: MetaV1.ObjectMeta) {
+        self.line(0, "Name:", metadata.name)
+        if !metadata.namespace.isEmpty { self.line(0, "Namespace:", metadata.namespace) }
+        self.pairs("Labels:", metadata.labels)
+        self.annotations(metadata.annotations)
+    }
+
     /// `Labels:  a=1`, and a line for each further pair.
     mutating func pairs(_ title: String, _ pairs: [String: String], level: Int = 0) {
         self.values(title, pairs.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }, level: level)
@@ -76,6 +84,17 @@ enum Describing {
     /// A time by its seconds since 1970.
     static func date(seconds: Int64) -> String {
         TimeText.rfc1123(seconds: seconds, zoneName: "+0000")
+    }
+
+    /// "a,b"; `<none>` for no values.
+    static func list(_ values: [String]) -> String { values.isEmpty ? "<none>" : values.joined(separator: ",") }
+
+    /// "a=1,b=2"; `<none>` for no pairs.
+    static func inOneLine(_ pairs: [String: String]) -> String { Self.list(pairs.map { "\($0)=\($1)" }.sorted()) }
+
+    static func orUnset(_ value: (some CustomStringConvertible)?) -> String {
+        let text = value?.description ?? ""
+        return text.isEmpty ? "<unset>" : text
     }
 
     static func owner(_ metadata: MetaV1.ObjectMeta) -> String? {

@@ -41,32 +41,36 @@ struct NamespaceDescription {
                     if let meaning = Self.scopes[scope] { out.line(1, "* \(meaning)") }
                 }
             }
-            let rows = quota.status.hard.sorted { $0.key < $1.key }.map { name, hard in
-                [name, quota.status.used[name]?.string ?? "0", hard.string]
-            }
+            let rows = Self.usage(of: quota)
             out.rows(["Resource", "Used", "Hard"], [["--------", "---", "---"]] + rows, underlined: false)
         }
     }
 
     private func writeLimits(_ out: inout Description) {
         guard !self.limits.isEmpty else { return out.line(0, "No LimitRange resource.") }
+        out.line(0, "Resource Limits")
+        Self.write(self.limits.flatMap(\.spec.limits), indent: " ", into: &out)
+    }
+
+    fileprivate static func usage(of quota: CoreV1.ResourceQuota) -> [[String]] {
+        quota.status.hard.sorted { $0.key < $1.key }.map { [$0, quota.status.used[$0]?.string ?? "0", $1.string] }
+    }
+
+    fileprivate static func write(_ items: [CoreV1.LimitRangeItem], indent: String, into out: inout Description) {
         let header = [
-            " Type", "Resource", "Min", "Max", "Default Request", "Default Limit", "Max Limit/Request Ratio",
+            indent + "Type", "Resource", "Min", "Max", "Default Request", "Default Limit", "Max Limit/Request Ratio",
         ]
-        let rules = [" ----"] + header.dropFirst().map { String(repeating: "-", count: $0.count) }
-        let rows = self.limits.flatMap(\.spec.limits).flatMap { item -> [[String]] in
-            let limits = [
-                item.min, item.max, item.defaultRequest, item.`default`, item.maxLimitRequestRatio,
-            ]
+        let rules = [indent + "----"] + header.dropFirst().map { String(repeating: "-", count: $0.count) }
+        let rows = items.flatMap { item -> [[String]] in
+            let limits = [item.min, item.max, item.defaultRequest, item.`default`, item.maxLimitRequestRatio]
             return Set(limits.flatMap(\.keys)).sorted().map { name in
-                [" \(item.type)", name] + limits.map { $0[name]?.string ?? "-" }
+                [indent + item.type, name] + limits.map { $0[name]?.string ?? "-" }
             }
         }
-        out.line(0, "Resource Limits")
         out.rows(header, [rules] + rows, level: 0, underlined: false)
     }
 
-    private static let scopes = [
+    fileprivate static let scopes = [
         "Terminating": "Matches all pods that have an active deadline. These pods have a limited lifespan on a node "
             + "before being actively terminated by the system.",
         "NotTerminating": "Matches all pods that do not have an active deadline. These pods usually include long "
@@ -76,4 +80,22 @@ struct NamespaceDescription {
         "NotBestEffort": "Matches all pods that have at least one resource requirement set. These pods have a "
             + "burstable or guaranteed quality of service.",
     ]
+}
+
+/// `kubectl describe limitrange` and `resourcequota`.
+extension Description {
+    mutating func write(_ range: CoreV1.LimitRange) {
+        self.line(0, "Name:", range.metadata.name)
+        self.line(0, "Namespace:", range.metadata.namespace)
+        NamespaceDescription.write(range.spec.limits, indent: "", into: &self)
+    }
+
+    mutating func write(_ quota: CoreV1.ResourceQuota) {
+        self.line(0, "Name:", quota.metadata.name)
+        self.line(0, "Namespace:", quota.metadata.namespace)
+        let scopes = quota.spec.scopes.sorted()
+        if !scopes.isEmpty { self.line(0, "Scopes:", scopes.joined(separator: ", ")) }
+        for meaning in scopes.compactMap({ NamespaceDescription.scopes[$0] }) { self.line(0, " * \(meaning)") }
+        self.rows(["Resource", "Used", "Hard"], NamespaceDescription.usage(of: quota), level: 0)
+    }
 }

@@ -36,6 +36,7 @@ struct PodDescription {
         if !self.pod.spec.priorityClassName.isEmpty {
             out.line(0, "Priority Class Name:", self.pod.spec.priorityClassName)
         }
+        if let name = self.pod.spec.runtimeClassName, !name.isEmpty { out.line(0, "Runtime Class Name:", name) }
         if !self.pod.spec.serviceAccountName.isEmpty {
             out.line(0, "Service Account:", self.pod.spec.serviceAccountName)
         }
@@ -54,10 +55,16 @@ struct PodDescription {
         }
         if !self.pod.status.reason.isEmpty { out.line(0, "Reason:", self.pod.status.reason) }
         if !self.pod.status.message.isEmpty { out.line(0, "Message:", self.pod.status.message) }
+        if let profile = self.pod.spec.securityContext?.seccompProfile {
+            out.line(0, "SeccompProfile:", profile.type)
+            if let path = profile.localhostProfile { out.line(0, "LocalhostProfile:", path) }
+        }
         out.line(0, "IP:", self.pod.status.podIP)
         if self.pod.status.podIPs.isEmpty { out.line(0, "IPs:", "<none>") } else { out.line(0, "IPs:") }
         for address in self.pod.status.podIPs { out.line(1, "IP:", address.ip) }
         if let owner = Describing.owner(metadata) { out.line(0, "Controlled By:", owner) }
+        let nominated = self.pod.status.nominatedNodeName
+        if !nominated.isEmpty { out.line(0, "NominatedNodeName:", nominated) }
     }
 
     private func containers(
@@ -72,6 +79,10 @@ struct PodDescription {
     }
 
     private func conditions(_ out: inout Description) {
+        let gates = self.pod.spec.readinessGates.map(\.conditionType).map { type in
+            ["\(type) ", "\(self.pod.status.conditions.first { $0.type == type }?.status ?? "<none>") "]
+        }
+        if !gates.isEmpty { out.table("Readiness Gates:", header: ["Type", "Status"], rows: gates, underlined: false) }
         guard !self.pod.status.conditions.isEmpty else { return }
         let rows = self.pod.status.conditions.map { ["\($0.type) ", "\($0.status) "] }
         out.table("Conditions:", header: ["Type", "Status"], rows: rows, underlined: false)

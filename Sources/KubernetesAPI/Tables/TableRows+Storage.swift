@@ -46,7 +46,7 @@ extension TableRows {
                 .objectName(), "Provisioner", "ReclaimPolicy", "VolumeBindingMode", "AllowVolumeExpansion", "Age",
             ]
         ) { storage, name, age, _ in
-            let isDefault = storage.metadata.annotations["storageclass.kubernetes.io/is-default-class"] == "true"
+            let isDefault = storage.isDefault
             return [
                 isDefault ? .string("\(storage.metadata.name) (default)") : name, .string(storage.provisioner),
                 .string(storage.reclaimPolicy ?? "Delete"), .string(storage.volumeBindingMode ?? CellText.unset),

@@ -4,6 +4,7 @@ internal import Logging
 internal import Wire
 
 /// The CNI networks of sandboxes: attached, released, and attached anew when something of them is taken away.
+/// A pod's veth pair is made by the `bridge` plugin that `NetworkTemplate` names.
 final class PodNetworks: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore

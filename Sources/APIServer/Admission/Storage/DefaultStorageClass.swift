@@ -3,9 +3,7 @@ internal import Wire
 
 /// Gives claims that name no storage class the default one, if there is one.
 struct DefaultStorageClass: AdmissionStep {
-    private static let marks = [
-        "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class",
-    ]
+
     private static let oldAnnotation = VolumeAnnotation.betaStorageClass
 
     let stored: StoredObjects
@@ -16,7 +14,9 @@ struct DefaultStorageClass: AdmissionStep {
             claim.spec.storageClassName == nil, claim.metadata.annotations[Self.oldAnnotation] == nil
         else { return }
         let classes = try await self.stored.list(StorageV1.StorageClass.self)
-        guard let name = DefaultChoice.name(among: classes.map(\.metadata), marks: Self.marks) else { return }
+        guard let name = DefaultChoice.name(among: classes.map(\.metadata), marks: VolumeAnnotation.defaultClass) else {
+            return
+        }
         attributes.edit(CoreV1.PersistentVolumeClaim.self) { $0.spec.storageClassName = name }
     }
 }

@@ -21,10 +21,3 @@ extension Message {
         }
     }
 }
-
-extension Message {
-    /// The message as a value of its type; nil when it is of another.
-    func `as`<T: TypedMessage>(_ type: T.Type) -> T? {
-        self.schema == type.schema ? T(underlying: self) : nil
-    }
-}

@@ -1,0 +1,26 @@
+import Foundation
+import Testing
+
+/// `mctl describe` beside kubectl's.
+struct MctlDescribeTests {
+    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func kindsWithAFormOfTheirOwnLookAlike() throws {
+        let kinds = try #require(Bundle.module.url(forResource: "described", withExtension: "yaml")).path
+        let output = try IsolatedMachine.run(
+            """
+            timeout 100 $M up $F --detach
+            until_true k get serviceaccount default
+            until_true k apply --server-side -f \(kinds)
+            k apply --server-side --force-conflicts --subresource status -f \(kinds)
+            compare() { diff <(k describe $1) <($MCTL describe $1 2>&1); }
+            objects=$(k get -f \(kinds) -o name)
+            echo "== count"; wc -w <<< "$objects"
+            # Twice, for a controller may write between the two looks.
+            echo "== differences"; for object in $objects; do compare $object >/dev/null || compare $object; done
+            echo "== port"; timeout 9 $MCTL proxy --port 99999 2>&1
+            """
+        )
+        #expect(output["count"] == "20", "\(output[""] ?? "")")
+        #expect(output["differences"] == "")
+        #expect(output["port"] == "error: listen tcp: address 99999: invalid port")
+    }
+}
