@@ -7,11 +7,17 @@ package protocol WallClock: Sendable {
 
     /// Time that only goes forward, whatever becomes of the clock, as `SteadyClock` has it.
     func steady() -> Instant
+
+    /// Suspends the task for `duration` of steady time; throws `CancellationError` if the task is cancelled.
+    func sleep(for duration: Duration) async throws
 }
 
 extension WallClock {
     /// Of a clock that nobody sets.
     package func steady() -> Instant { self.now() }
+
+    /// Sleeps in real time.
+    package func sleep(for duration: Duration) async throws { try await ContinuousClock().sleep(for: duration) }
 }
 
 /// The system's clock.
