@@ -276,7 +276,7 @@ let package = Package(
             ]
         ),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Wire", "KubernetesAPI", "Proxy", logging]),
+        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "Proxy", logging]),
         tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "DNS", nio, nioPosix]),
         tests(
             "CommandLineToolTests",

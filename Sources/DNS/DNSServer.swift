@@ -48,7 +48,10 @@ package struct DNSServer: Sendable {
             address: self.configuration.address,
             port: self.configuration.port,
             permission: QueryPermission(QueryPermission.loopback + self.configuration.clients),
-            responder: QueryResponder(zone: zone, forwarder: Forwarder { resolver.servers() })
+            responder: QueryResponder(
+                zone: zone,
+                forwarder: Forwarder(clock: self.clock) { resolver.servers(now: self.clock.steady()) }
+            )
         )
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
@@ -57,7 +60,7 @@ package struct DNSServer: Sendable {
                 await informers.waitForSync()
                 ring.yield()
                 for await _ in bell {
-                    try await ContinuousClock().sleep(for: Self.gatheringTime)
+                    try await self.clock.sleep(for: Self.gatheringTime)
                     zone.current = ClusterZone(domain: domain, services: services.list(), slices: slices.list())
                 }
             }

@@ -1,3 +1,4 @@
+internal import Core
 internal import DNSMessages
 internal import NIOCore
 internal import NIOPosix
@@ -13,11 +14,13 @@ final class Forwarder: Sendable {
     private static let openQuestionsMax = 1000
 
     private let upstreams: @Sendable () -> [UpstreamServer]
+    private let clock: any WallClock
     private let openQuestions = Atomic<Int>(0)
 
     /// - Parameter upstreams: the servers to ask, in order, as they are at that moment.
-    init(upstreams: @escaping @Sendable () -> [UpstreamServer]) {
+    init(clock: any WallClock, upstreams: @escaping @Sendable () -> [UpstreamServer]) {
         self.upstreams = upstreams
+        self.clock = clock
     }
 
     /// The answer to the query `bytes`, as it came; nil when no server gave one.
@@ -32,7 +35,7 @@ final class Forwarder: Sendable {
             query[0] = .random(in: 0...255)
             query[1] = .random(in: 0...255)
             let question = query
-            let answer = await Self.firstWithin(Self.timeout) {
+            let answer = await self.firstWithin(Self.timeout) {
                 overTCP
                     ? try await Self.askOverTCP(question, upstream) : try await Self.askOverUDP(question, upstream)
             }
@@ -46,14 +49,14 @@ final class Forwarder: Sendable {
         return nil
     }
 
-    private static func firstWithin(
+    private func firstWithin(
         _ timeout: Duration,
         _ body: @escaping @Sendable () async throws -> [UInt8]?
     ) async -> [UInt8]? {
         await withTaskGroup(of: [UInt8]?.self) { group in
             group.addTask { try? await body() }
             group.addTask {
-                try? await ContinuousClock().sleep(for: timeout)
+                try? await self.clock.sleep(for: timeout)
                 return nil
             }
             let first = await group.next() ?? nil

@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 internal import Synchronization
 
@@ -5,14 +6,12 @@ internal import Synchronization
 ///
 /// State: `Mutex`.
 final class ResolverFile: Sendable {
-    typealias Moment = ContinuousClock.Instant
-
     /// Cache TTL of the file's contents.
     private static let age = Duration.seconds(5)
 
     private struct State {
         var servers: [UpstreamServer] = []
-        var readAt: Moment?
+        var readAt: Instant?
     }
 
     private let path: String
@@ -26,7 +25,7 @@ final class ResolverFile: Sendable {
     }
 
     /// The servers to ask, in order. While the file cannot be read they are those that it named before.
-    func servers(now: Moment = .now) -> [UpstreamServer] {
+    func servers(now: Instant) -> [UpstreamServer] {
         self.state.withLock { state in
             if let readAt = state.readAt, now - readAt < Self.age { return state.servers }
             state.readAt = now

@@ -83,7 +83,7 @@ package final class Kubelet: Sendable {
                 return try await cri.cgroupDriver()
             } catch {
                 self.logger.debug("the runtime's settings are unknown", metadata: [LogKey.error: "\(error)"])
-                try await ContinuousClock().sleep(for: .milliseconds(500))
+                try await self.clock.sleep(for: .milliseconds(500))
             }
         }
         return try await cri.cgroupDriver()
@@ -97,7 +97,7 @@ package final class Kubelet: Sendable {
                 return try await cri.version()
             } catch {
                 self.logger.debug("waiting for the runtime", metadata: [LogKey.error: "\(error)"])
-                try? await ContinuousClock().sleep(for: delay)
+                try? await self.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(5))
             }
         }

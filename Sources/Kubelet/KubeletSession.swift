@@ -68,7 +68,7 @@ final class KubeletSession: Sendable {
         let pods: any PodCluster = self.cluster?.api ?? NoCluster()
         var cgroups: PodCgroups?
         if configuration.groupsPods {
-            let writer = try configuration.cgroupDriver.writer()
+            let writer = try configuration.cgroupDriver.writer(clock: clock)
             cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger)
         }
         self.context = KubeletContext(
@@ -84,9 +84,9 @@ final class KubeletSession: Sendable {
             cluster: pods,
             resources: try ResourceManager(configuration, logger: logger),
             csi: CSIMounter(
-                drivers: CSIDrivers(logger: logger) { [client] name, info in
+                drivers: CSIDrivers(clock: clock, logger: logger) { [client] name, info in
                     guard let client else { return }
-                    try await CSINodeRecorder(client: client, nodeName: node.name).record(name, info)
+                    try await CSINodeRecorder(client: client, nodeName: node.name, clock: clock).record(name, info)
                 },
                 cluster: pods,
                 system: LinuxSystemCalls(),
@@ -114,7 +114,12 @@ final class KubeletSession: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("pods") { await self.pods.run() }
             group.addPart("runtime watcher") {
-                await RuntimeWatcher(cri: self.context.cri, pods: self.pods, logger: self.context.logger).run()
+                await RuntimeWatcher(
+                    cri: self.context.cri,
+                    pods: self.pods,
+                    clock: self.context.clock,
+                    logger: self.context.logger
+                ).run()
             }
             group.addPart("log rotation") { await LogRotator(context: self.context).run() }
             group.addPart("container collection") {
@@ -129,7 +134,11 @@ final class KubeletSession: Sendable {
                 ).run()
             }
             if let cgroups = self.tools.cgroups {
-                let enforcer = NodeEnforcer(configuration: self.context.configuration, cgroups: cgroups) {
+                let enforcer = NodeEnforcer(
+                    configuration: self.context.configuration,
+                    cgroups: cgroups,
+                    clock: self.context.clock
+                ) {
                     self.cluster?.recorder.record(self.context.node.reference, $0, reason: $1, message: $2)
                 }
                 // The only one that is done some day.
@@ -202,6 +211,7 @@ final class KubeletSession: Sendable {
         let registry = PluginRegistry(
             directory: "\(self.context.configuration.rootDirectory)/plugins_registry",
             handlers: [resources.devices.handler] + [self.tools.csi?.drivers.handler].compactMap(\.self),
+            clock: self.context.clock,
             logger: self.context.logger
         )
         group.addPart("plugin registry") { await registry.run() }

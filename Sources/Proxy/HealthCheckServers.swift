@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore
@@ -18,11 +19,13 @@ final class HealthCheckServers: Sendable {
     private static let retryDelay = Duration.seconds(5)
 
     private let logger: Logger
+    private let clock: any WallClock
     private let state = Mutex(State())
     private let bell = Doorbell()
 
-    init(logger: Logger) {
+    init(clock: any WallClock, logger: Logger) {
         self.logger = logger
+        self.clock = clock
     }
 
     /// Makes these the answers, and their ports those that are open.
@@ -85,7 +88,7 @@ final class HealthCheckServers: Sendable {
                     "health checks of a load balancer are not answered",
                     metadata: ["port": "\(port)", "error": "\(error)"]
                 )
-                try? await ContinuousClock().sleep(for: Self.retryDelay)
+                try? await self.clock.sleep(for: Self.retryDelay)
             }
         }
     }

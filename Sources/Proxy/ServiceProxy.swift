@@ -48,7 +48,7 @@ package struct ServiceProxy: Sendable {
         let news = News()
         services.onChange { _, _ in news.announce() }
         slices.onChange { _, _ in news.announce() }
-        let checks = HealthCheckServers(logger: self.logger)
+        let checks = HealthCheckServers(clock: self.clock, logger: self.logger)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
             group.addPart("health checks") { await checks.run() }
@@ -71,15 +71,15 @@ package struct ServiceProxy: Sendable {
         }
 
         /// Returns true if there were changes since the last call; waits to batch related ones.
-        func take() async throws -> Bool {
+        func take(on clock: any WallClock) async throws -> Bool {
             guard self.isThere.load(ordering: .acquiring) else { return false }
-            try await ContinuousClock().sleep(for: ServiceProxy.gatheringTime)
+            try await clock.sleep(for: ServiceProxy.gatheringTime)
             self.isThere.store(false, ordering: .releasing)
             return true
         }
 
-        func wait(atMost duration: Duration) async {
-            if !self.isThere.load(ordering: .acquiring) { await self.bell.wait(atMost: duration) }
+        func wait(atMost duration: Duration, on clock: any WallClock) async {
+            if !self.isThere.load(ordering: .acquiring) { await self.bell.wait(atMost: duration, on: clock) }
         }
     }
 
@@ -97,7 +97,7 @@ package struct ServiceProxy: Sendable {
             try Task.checkCancellation()
             do {
                 try KernelSettings.apply()
-                let isNews = try await news.take()
+                let isNews = try await news.take(on: self.clock)
                 let rules = self.rules()
                 let finding = try kernel.look()
                 if finding == .changed { self.logger.warning("somebody changed the proxy's rules: they are put back") }
@@ -109,11 +109,11 @@ package struct ServiceProxy: Sendable {
                     kept = (rules, ports)
                 }
                 retryDelay = Self.retryDelay.first
-                await news.wait(atMost: Self.checkInterval)
+                await news.wait(atMost: Self.checkInterval, on: self.clock)
             } catch {
                 try Task.checkCancellation()
                 self.logger.error("rules were not applied", metadata: ["error": "\(error)"])
-                try await ContinuousClock().sleep(for: retryDelay)
+                try await self.clock.sleep(for: retryDelay)
                 retryDelay = min(retryDelay * 2, Self.retryDelay.last)
                 news.announce()
             }

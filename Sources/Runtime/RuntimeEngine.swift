@@ -24,7 +24,7 @@ final class RuntimeEngine: Sendable {
         let records = try RecordStore(paths: context.paths)
         try context.paths.restrict()
         (self.context, self.records) = (context, records)
-        self.images = try ImageStore(directory: context.paths.images)
+        self.images = try ImageStore(directory: context.paths.images, clock: context.clock)
         self.handlers = RuntimeHandlers(
             usual: try configuration.findOCIRuntime(context.host.cgroups),
             others: configuration.handlers
@@ -33,7 +33,8 @@ final class RuntimeEngine: Sendable {
             program: try configuration.foreignShimPath ?? configuration.findShim(),
             isForeign: configuration.usesForeignShim,
             paths: context.paths,
-            instance: configuration.address
+            instance: configuration.address,
+            clock: context.clock
         )
         let operations = SerialOperations()
         self.events = EventHub(records: records, clock: context.clock)

@@ -57,7 +57,7 @@ struct RuntimeRecovery: Sendable {
         }
         await withTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in answers {} }
-            group.addTask { try? await ContinuousClock().sleep(for: Self.recoveryPatience) }
+            group.addTask { try? await self.context.clock.sleep(for: Self.recoveryPatience) }
             await group.next()
             group.cancelAll()
         }
@@ -89,7 +89,7 @@ struct RuntimeRecovery: Sendable {
     func keepRecords() async throws {
         var isFull = false
         while true {
-            try await ContinuousClock().sleep(for: .seconds(5))
+            try await self.context.clock.sleep(for: .seconds(5))
             do {
                 try await BlockingWork.run { try self.records.catchUp() }
                 isFull = false
@@ -105,7 +105,7 @@ struct RuntimeRecovery: Sendable {
     /// Takes back what could not be when it failed, such as the network of a pod whose plugin was missing. Runs until
     /// cancelled.
     func keepClean() async {
-        while (try? await ContinuousClock().sleep(for: Self.cleaningInterval)) != nil { await self.removeRemains() }
+        while (try? await self.context.clock.sleep(for: Self.cleaningInterval)) != nil { await self.removeRemains() }
     }
 
     /// Removes sandboxes and containers that are half-made and nobody's, what those that have ended need no more, and

@@ -217,7 +217,7 @@ package final class Scheduler: Sendable {
                 let now = self.configuration.clock.steady()
                 let step = self.step(now: now)
                 switch step {
-                case .wait(let until): await self.bell.wait(atMost: until - now)
+                case .wait(let until): await self.bell.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.bell.wait()
                 case .bind, .selectNode, .report, .preempt:
                     if writes == Self.bindingsMax {

@@ -1,3 +1,4 @@
+import Core
 import DNSMessages
 import Glibc
 import KubernetesAPI
@@ -38,7 +39,7 @@ struct DNSListenerTests {
         try await Self.serving(upstreamZone, upstreams: []) { upstreamPort in
             let upstream = UpstreamServer(address: "127.0.0.1", port: upstreamPort)
             try await Self.serving(zone, upstreams: [upstream]) { port in
-                let client = Forwarder { [.init(address: "127.0.0.1", port: port)] }
+                let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
                 let cases: [(String, DNSRecord.Data)] = [
                     ("web.default.svc.cluster.local", .a([10, 96, 0, 7])),
                     ("far.default.svc.upstream.test", .a([192, 0, 2, 9])),
@@ -66,7 +67,7 @@ struct DNSListenerTests {
         try await Self.serving(zone, upstreams: []) { port in
             let query = try self.query("web.default.svc.cluster.local")
             try Self.sendFromPortZero(query, to: UInt16(port))
-            let client = Forwarder { [.init(address: "127.0.0.1", port: port)] }
+            let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
             // The second shows that the first did not merely come in before the end.
             for _ in 0..<2 {
                 let answer = try #require(await client.answer(query, overTCP: false))
@@ -83,7 +84,7 @@ struct DNSListenerTests {
         )
         let nobody = QueryPermission([], readOwnAddresses: { [] })
         try await Self.serving(zone, upstreams: [], permission: nobody) { port in
-            let client = Forwarder { [.init(address: "127.0.0.1", port: port)] }
+            let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
             for name in ["web.default.svc.cluster.local", "example.org"] {
                 let query = try self.query(name)
                 let given = await client.answer(query, overTCP: overTCP)
@@ -124,7 +125,7 @@ struct DNSListenerTests {
             address: "127.0.0.1",
             port: 0,
             permission: permission,
-            responder: QueryResponder(zone: ZoneBox(zone), forwarder: Forwarder { upstreams })
+            responder: QueryResponder(zone: ZoneBox(zone), forwarder: Forwarder(clock: SystemWallClock()) { upstreams })
         )
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -1,3 +1,4 @@
+import Core
 import Foundation
 import Testing
 
@@ -10,7 +11,7 @@ struct ResolverFileTests {
         defer { try? FileManager.default.removeItem(at: file) }
         func write(_ text: String) throws { try text.write(to: file, atomically: true, encoding: .utf8) }
         let resolver = ResolverFile(path: file.path, ignoring: ["10.96.0.10"])
-        let begin = ContinuousClock.now
+        let begin = Instant(nanosecondsSinceEpoch: 0)
         func addresses(after seconds: Int) -> [String] {
             resolver.servers(now: begin + .seconds(seconds)).map(\.address)
         }

@@ -11,7 +11,7 @@ struct ClockWatcherTests {
     @Test(arguments: [(0, false), (15, false), (-15, false), (360, true), (-360, true), (50 * 31_557_600, true)])
     func aSetClockIsNoticed(seconds: Int, isNoticed: Bool) {
         let clock = SettableClock()
-        let watcher = ClockWatcher(clock: clock, steady: SteadyClock())
+        let watcher = ClockWatcher(clock: clock)
         let lead = watcher.lead
         clock.set(forward: .seconds(seconds))
         #expect(watcher.wasSet(since: lead) == isNoticed)
@@ -21,7 +21,7 @@ struct ClockWatcherTests {
     /// A token is refused before its time as well as after it.
     @Test(arguments: [-86_400, 86_400]) func tokensOfAnotherTimeAreAskedForAnew(seconds: Int) async throws {
         let clock = SettableClock()
-        let watcher = ClockWatcher(clock: clock, steady: SteadyClock())
+        let watcher = ClockWatcher(clock: clock)
         let tokens = PodTokens()
         var count = 0
         func token() async throws -> String {

@@ -2,6 +2,7 @@ import Core
 import KubernetesAPI
 import RPC
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -65,12 +66,17 @@ struct HookTests {
         }
     }
 
-    @Test func sleepEndsWithTheGrace() async throws {
-        try await TestRuntime.run(GRPCRouter()) { tools in
+    @Test(.timeLimit(.minutes(5))) func sleepEndsWithTheGrace() async throws {
+        let clock = ManualWallClock()
+        try await TestRuntime.run(GRPCRouter(), clock: clock) { tools in
             let hook = CoreV1.LifecycleHandler { $0.sleep = CoreV1.SleepAction { $0.seconds = .max } }
-            let begin = ContinuousClock.now
-            #expect(Self.isSuccess(await Self.run(hook, timeout: .milliseconds(50), tools)))
-            #expect(ContinuousClock.now - begin >= .milliseconds(50))
+            async let result = Self.run(hook, timeout: .seconds(30), tools)
+            try await clock.waitForSleeper()
+            clock.advance(by: .seconds(29))
+            #expect(clock.hasSleepers)
+            clock.advance(by: .seconds(1))
+            let ended = await result
+            #expect(Self.isSuccess(ended))
         }
     }
 

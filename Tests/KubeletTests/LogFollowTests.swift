@@ -1,6 +1,7 @@
 import Core
 import Linux
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Kubelet
@@ -16,16 +17,17 @@ struct LogFollowTests {
     private final class Watch: Sendable {
         let seen = Mutex("")
         let isRunning = Mutex(true)
+        let clock = ManualWallClock()
 
         func until(_ text: String) async throws {
-            for _ in 0..<1000 where self.seen.withLock({ $0 }) != text {
-                try await ContinuousClock().sleep(for: .milliseconds(10))
-            }
+            self.clock.advance(by: .seconds(1))
+            // The reader sleeps only when it has read all there is.
+            try await self.clock.waitForSleeper()
             #expect(self.seen.withLock { $0 } == text)
         }
     }
 
-    @Test func itsEndIsFollowedAcrossRotations() async throws {
+    @Test(.timeLimit(.minutes(5))) func itsEndIsFollowedAcrossRotations() async throws {
         let root = "/tmp/martlet-follow-\(UInt64.random(in: 0...UInt64.max))"
         try Files.makeDirectories(root)
         defer { try? Files.removeTree(root) }
@@ -35,7 +37,7 @@ struct LogFollowTests {
         var options = LogOptions()
         options.follow = true
         options.tailLines = 1
-        let reader = LogReader(options: options) { watch.isRunning.withLock { $0 } }
+        let reader = LogReader(options: options, clock: watch.clock) { watch.isRunning.withLock { $0 } }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 try await reader.read(log) { bytes in
@@ -50,6 +52,7 @@ struct LogFollowTests {
             try Self.append("six", to: log)
             try await watch.until("three\nfour\nfive\nsix\n")
             watch.isRunning.withLock { $0 = false }
+            watch.clock.advance(by: .seconds(1))
             // The reader ends with the container.
             try await group.waitForAll()
         }

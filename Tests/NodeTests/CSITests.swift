@@ -22,7 +22,7 @@ import Wire
             let driver = TestCSIDriver(directory: runtime.scratch + "/disks", socket: registry + "/dir.sock")
             for name in ["v1", "ephemeral"] { try Files.makeDirectories("\(driver.directory)/\(name)") }
             let announced = Mutex<[String]>([])
-            let drivers = CSIDrivers(logger: RuntimeFixture.logger) { name, info in
+            let drivers = CSIDrivers(clock: SystemWallClock(), logger: RuntimeFixture.logger) { name, info in
                 announced.withLock { $0.append("\(name) \(info.map(\.nodeId) ?? "gone")") }
             }
             let cluster = KubeletFixture.Cluster()
@@ -45,6 +45,7 @@ import Wire
             let plugins = PluginRegistry(
                 directory: registry,
                 handlers: [drivers.handler],
+                clock: SystemWallClock(),
                 logger: RuntimeFixture.logger
             )
             try await withThrowingTaskGroup(of: Void.self) { group in

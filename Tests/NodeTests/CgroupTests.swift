@@ -104,7 +104,7 @@ import Wire
     @Test func whatIsLeftInAGroupEndsWithIt() async throws {
         let layout = try #require(Self.layout)
         let top = CgroupName(["martlet-test-\(UInt32.random(in: 0...UInt32.max))"])
-        let writer = CgroupFileWriter(layout: layout, system: LinuxSystemCalls())
+        let writer = CgroupFileWriter(layout: layout, system: LinuxSystemCalls(), clock: SystemWallClock())
         let group = top.below("kubepods").below("podu1")
         try await writer.set(CgroupSettings(cpuShares: 512), of: group)
         #expect(await writer.directories(in: top.below("kubepods")) == ["podu1"])
@@ -134,7 +134,7 @@ import Wire
     func versionTwoPassesControllersOn() async throws {
         let root = try #require(Self.layout?.unified)
         let layout = CgroupLayout(mode: .unified, unified: root, controllers: [:])
-        let writer = CgroupFileWriter(layout: layout, system: LinuxSystemCalls())
+        let writer = CgroupFileWriter(layout: layout, system: LinuxSystemCalls(), clock: SystemWallClock())
         let top = CgroupName(["martlet-test-\(UInt32.random(in: 0...UInt32.max))"])
         let group = top.below("kubepods").below("podu1")
         // What the kernel has not in this version is left out.

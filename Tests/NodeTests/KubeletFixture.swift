@@ -135,7 +135,7 @@ struct KubeletFixture {
             cgroups = PodCgroups(
                 configuration,
                 machine: MachineFacts.read(),
-                writer: try configuration.cgroupDriver.writer(),
+                writer: try configuration.cgroupDriver.writer(clock: SystemWallClock()),
                 logger: RuntimeFixture.logger
             )
             try await cgroups?.start()
@@ -169,7 +169,9 @@ struct KubeletFixture {
         let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }
-            group.addTask { await RuntimeWatcher(cri: cri, pods: pods, logger: context.logger).run() }
+            group.addTask {
+                await RuntimeWatcher(cri: cri, pods: pods, clock: SystemWallClock(), logger: context.logger).run()
+            }
             try await body(
                 KubeletFixture(cluster: cluster, pods: pods, tools: tools, pressure: pressure, provider: provider)
             )
@@ -229,7 +231,9 @@ struct KubeletFixture {
     func log(_ pod: CoreV1.Pod, restart: Int32 = 0) async throws -> String {
         let path = PodPaths(self.configuration, pod.metadata).logs + "/c/\(restart).log"
         let output = Mutex<[UInt8]>([])
-        try await LogReader(options: LogOptions()) { false }.read(path) { bytes in output.withLock { $0 += bytes } }
+        try await LogReader(options: LogOptions(), clock: SystemWallClock()) { false }.read(path) { bytes in
+            output.withLock { $0 += bytes }
+        }
         return String(decoding: output.withLock { $0 }, as: UTF8.self)
     }
 }

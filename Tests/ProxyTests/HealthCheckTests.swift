@@ -1,3 +1,4 @@
+import Core
 import Foundation
 import Logging
 import Testing
@@ -48,7 +49,7 @@ struct HealthCheckTests {
     }
 
     @Test func portsAreOpenAsLongAsTheirServicesWantThem() async throws {
-        let servers = HealthCheckServers(logger: Logger(label: "test"))
+        let servers = HealthCheckServers(clock: SystemWallClock(), logger: Logger(label: "test"))
         let port = UInt16.random(in: 20000..<30000)
         var check = HealthCheck(namespace: "default", service: "web", localEndpoints: 2)
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -1,3 +1,4 @@
+import Core
 import Linux
 import Logging
 import NIOCore
@@ -66,7 +67,8 @@ import Transport
                 digest,
                 size: size ?? Int64(blob.bytes.count),
                 path: path,
-                patience: .milliseconds(blob.stalls ? 100 : 60_000)
+                patience: .milliseconds(blob.stalls ? 100 : 60_000),
+                clock: SystemWallClock()
             ).run()
             #expect(found == digest)
         } catch {

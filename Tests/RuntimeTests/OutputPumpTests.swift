@@ -1,3 +1,4 @@
+import Core
 import Linux
 import NIOCore
 import NIOPosix
@@ -25,7 +26,9 @@ import Testing
         try Files.makeFIFO(path)
         defer { try? Files.remove(path) }
         let output = CollectedOutput()
-        let pump = try OutputPump(path: path, patience: .milliseconds(20)) { output.append($0) }
+        let pump = try OutputPump(path: path, patience: .milliseconds(20), clock: SystemWallClock()) {
+            output.append($0)
+        }
         // As a descendant has it that stays.
         let writer = try Descriptor(path: path, .writeOnly)
         try writer.writeAll(Array("first".utf8))

@@ -55,6 +55,16 @@ struct TidyTests {
         #expect(found.isEmpty, "\(found.joined(separator: "\n"))")
     }
 
+    @Test func componentsUseTheClockTheyAreGiven() {
+        let targets: Set = [
+            "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
+        ]
+        let found = SourceTree.sources.filter { targets.contains($0.target) }.flatMap { file in
+            file.code.compactMap { number, text in text.contains("ContinuousClock") ? "\(file.path):\(number)" : nil }
+        }
+        #expect(found.isEmpty, "use the component's `WallClock`:\n\(found.joined(separator: "\n"))")
+    }
+
     @Test func nothingIsLeftToFix() {
         let word = "FIX" + "ME"
         let found = (SourceTree.sources + SourceTree.tests).flatMap { file in

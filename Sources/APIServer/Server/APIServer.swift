@@ -56,9 +56,10 @@ package final class APIServer: Sendable {
             store: store,
             eventLeases: EventLeases(clock: clock),
             servers: servers,
-            routesToEndpoints: configuration.routesToEndpoints
+            routesToEndpoints: configuration.routesToEndpoints,
+            clock: clock
         )
-        let watchCaches = WatchCaches(store: store, logger: logger)
+        let watchCaches = WatchCaches(store: store, clock: clock, logger: logger)
         let allocation = try Self.allocation(configuration, store)
         let access = try Access(
             configuration: configuration,
@@ -219,7 +220,7 @@ package final class APIServer: Sendable {
             await self.encryption?.prepare()
             group.addPart("watch caches") { await self.service.watchCaches.run() }
             group.addPart("compaction") {
-                await Compactor(store: self.service.store, logger: self.logger).run()
+                await Compactor(store: self.service.store, clock: self.service.clock, logger: self.logger).run()
             }
             if let definitions = self.definitions { group.addPart("custom resources") { await definitions.run() } }
             if let index = self.service.stored.podsByNode { group.addPart("index of pods") { await index.run() } }
@@ -270,7 +271,7 @@ package final class APIServer: Sendable {
             group.addTask { try await self.server.run() }
             group.addTask {
                 try await self.shutdown.pass()
-                try await ContinuousClock().sleep(for: self.configuration.shutdownDelay)
+                try await self.configuration.clock.sleep(for: self.configuration.shutdownDelay)
             }
             try await group.next()
             self.service.watchCaches.endClients()

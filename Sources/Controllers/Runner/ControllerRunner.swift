@@ -68,7 +68,7 @@ final class ControllerRunner<C: Controller>: Sendable {
                     workers += 1
                     group.addTask { await self.work(on: key) }
                 case .wait(let until):
-                    await self.bell.wait(atMost: min(until - now, Self.sleepMax))
+                    await self.bell.wait(atMost: min(until - now, Self.sleepMax), on: self.clock)
                 case .idle:
                     await self.bell.wait()
                 }

@@ -24,14 +24,17 @@ final class CSIDrivers: Sendable {
     private let drivers = Mutex<[String: Driver]>([:])
     /// Told of drivers that come and go: who the node is to them; nil when one is gone.
     private let announce: @Sendable (String, CSI.NodeGetInfoResponse?) async throws -> Void
+    private let clock: any WallClock
     private let logger: Logger
 
     init(
+        clock: any WallClock,
         logger: Logger,
         announce: @escaping @Sendable (String, CSI.NodeGetInfoResponse?) async throws -> Void
     ) {
         self.logger = logger
         self.announce = announce
+        self.clock = clock
     }
 
     /// Takes in a driver; an earlier one of its name goes.
@@ -60,7 +63,7 @@ final class CSIDrivers: Sendable {
     /// change either.
     func keepAnnounced() async {
         while !Task.isCancelled {
-            try? await ContinuousClock().sleep(for: Self.announcementInterval)
+            try? await self.clock.sleep(for: Self.announcementInterval)
             for driver in self.drivers.withLock({ $0.values.sorted { $0.name < $1.name } }) {
                 do {
                     try await self.announce(driver.name, driver.info)

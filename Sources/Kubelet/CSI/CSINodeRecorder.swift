@@ -8,6 +8,7 @@ internal import Wire
 struct CSINodeRecorder: Sendable {
     let client: KubernetesClient
     let nodeName: String
+    let clock: any WallClock
 
     private static let annotation = "csi.volume.kubernetes.io/nodeid"
     private static let attemptsMax = 10
@@ -44,7 +45,7 @@ struct CSINodeRecorder: Sendable {
             } catch let error as StatusError
                 where attempt < Self.attemptsMax && (error.isConflict || error.isNotFound || error.isAlreadyExists)
             {
-                try await ContinuousClock().sleep(for: Self.pause)
+                try await self.clock.sleep(for: Self.pause)
             }
         }
     }

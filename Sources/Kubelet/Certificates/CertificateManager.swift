@@ -59,7 +59,7 @@ final class CertificateManager: Sendable {
             let now = self.clock.now()
             let rest = (deadline ?? now) - now
             guard rest <= .zero || !self.isKnown(at: now) else {
-                try? await ContinuousClock().sleep(for: min(rest, Self.lookInterval))
+                try? await self.clock.sleep(for: min(rest, Self.lookInterval))
                 continue
             }
             do {
@@ -75,7 +75,7 @@ final class CertificateManager: Sendable {
                     "could not get a certificate",
                     metadata: ["signer": "\(self.plan.signer.rawValue)", LogKey.error: "\(error)"]
                 )
-                try? await ContinuousClock().sleep(for: pause)
+                try? await self.clock.sleep(for: pause)
                 pause = min(pause * 2, Self.pause.max)
             }
         }

@@ -38,7 +38,7 @@ struct CertificateRequester: Sendable {
             do {
                 current = try await self.client.get(name: request.metadata.name)
             } catch is TransportError {
-                try await ContinuousClock().sleep(for: pause)
+                try await self.clock.sleep(for: pause)
                 continue
             }
             guard current.metadata.uid == request.metadata.uid else {
@@ -53,7 +53,7 @@ struct CertificateRequester: Sendable {
             if !current.status.certificate.isEmpty {
                 return String(decoding: current.status.certificate, as: UTF8.self)
             }
-            try await ContinuousClock().sleep(for: pause)
+            try await self.clock.sleep(for: pause)
             pause = min(pause * 2, .seconds(5))
         }
         throw OperationError("certificate signing request \"\(request.metadata.name)\" was not signed in time")

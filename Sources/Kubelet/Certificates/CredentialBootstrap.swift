@@ -60,7 +60,7 @@ struct CredentialBootstrap: Sendable {
             } catch {
                 try Task.checkCancellation()
                 self.logger.warning("could not get the node's credentials", metadata: [LogKey.error: "\(error)"])
-                try await ContinuousClock().sleep(for: pause)
+                try await self.requester.clock.sleep(for: pause)
                 pause = min(pause * 2, .seconds(30))
             }
         }

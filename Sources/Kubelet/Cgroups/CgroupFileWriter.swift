@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 
@@ -10,6 +11,7 @@ struct CgroupFileWriter: CgroupWriter {
     let layout: CgroupLayout
     var driver = CgroupDriver.cgroupfs
     let system: any SystemCalls
+    let clock: any WallClock
 
     func exists(_ group: CgroupName) async -> Bool {
         (try? await FileThreads.run { self.isMade(group) }) ?? false
@@ -37,7 +39,7 @@ struct CgroupFileWriter: CgroupWriter {
             do {
                 return try await FileThreads.run { try self.removeOnce(group) }
             } catch let error as SyscallError where error.errno == EBUSY {
-                try await ContinuousClock().sleep(for: Self.removalInterval)
+                try await self.clock.sleep(for: Self.removalInterval)
             }
         }
         try await FileThreads.run { try self.removeOnce(group) }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -7,6 +8,7 @@ struct NodeEnforcer: Sendable {
 
     let configuration: Kubelet.Configuration
     let cgroups: PodCgroups
+    let clock: any WallClock
     /// Tells of the node: type, reason, message.
     let report: @Sendable (EventType, String, String) -> Void
 
@@ -21,7 +23,7 @@ struct NodeEnforcer: Sendable {
                 return self.succeed("Updated Node Allocatable limit across pods")
             } catch {
                 self.fail("\(error)")
-                try await ContinuousClock().sleep(for: Self.retryInterval)
+                try await self.clock.sleep(for: Self.retryInterval)
             }
         }
     }

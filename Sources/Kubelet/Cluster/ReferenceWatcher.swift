@@ -103,7 +103,7 @@ final class ReferenceWatcher: Sendable {
             group.addTask { try? await informers.run() }
             group.addTask {
                 while !Task.isCancelled, !self.users(of: reference).isEmpty {
-                    try? await ContinuousClock().sleep(for: .seconds(60))
+                    try? await self.clock.sleep(for: .seconds(60))
                 }
             }
             await group.next()

@@ -33,7 +33,7 @@ struct EvictionManager: Sendable {
         var state = self.begin()
         while !Task.isCancelled {
             await self.look(&state)
-            try? await ContinuousClock().sleep(for: Self.interval)
+            try? await self.context.clock.sleep(for: Self.interval)
         }
     }
 
@@ -51,7 +51,7 @@ struct EvictionManager: Sendable {
     /// Looks once, and evicts at most one pod for the node's sake.
     func look(_ state: inout State) async {
         let usage = await self.nodeUsage()
-        let now = self.context.steady.now()
+        let now = self.context.clock.steady()
         let shortage = state.machine.observe(usage, now: now)
         self.pressure.pressures = state.machine.pressures
         let isAnyBeyondLimits = await self.evictBeyondLimits()

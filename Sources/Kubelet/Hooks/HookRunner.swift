@@ -23,7 +23,7 @@ struct HookRunner {
         }
         if let sleep = hook.sleep {
             let duration = Duration.wished(seconds: sleep.seconds)
-            try? await ContinuousClock().sleep(for: timeout.map { min($0, duration) } ?? duration)
+            try? await self.context.clock.sleep(for: timeout.map { min($0, duration) } ?? duration)
             return .success(())
         }
         // A TCP connection, which the API allows, never was a hook.
@@ -39,7 +39,7 @@ struct HookRunner {
         guard let request = HTTPProbeRequest(action, target, sender: "lifecycle") else {
             return .failure(OperationError("the hook's port is not known"))
         }
-        switch await HTTPProber(logger: self.context.logger).ask(request, timeout: timeout) {
+        switch await HTTPProber(clock: self.context.clock, logger: self.context.logger).ask(request, timeout: timeout) {
         case .status: return .success(())
         case .failure(let text), .error(let text): return .failure(OperationError(text))
         }

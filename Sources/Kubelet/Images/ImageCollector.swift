@@ -22,7 +22,7 @@ final class ImageCollector: Sendable {
     func run() async {
         while !Task.isCancelled {
             await self.collect()
-            try? await ContinuousClock().sleep(for: Self.interval)
+            try? await self.context.clock.sleep(for: Self.interval)
         }
     }
 
@@ -65,7 +65,7 @@ final class ImageCollector: Sendable {
             images.filter { image in ([image.id] + image.repoTags + image.repoDigests).contains(where: names.contains) }
                 .map(\.id)
         )
-        let now = self.context.steady.now()
+        let now = self.context.clock.steady()
         let victims = self.collection.withLock { collection in
             collection.observe(known, used: used, now: now)
             return collection.victims(of: known, used: used, bytesToFree: bytesToFree, ageMin: ageMin, now: now)

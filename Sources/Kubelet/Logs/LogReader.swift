@@ -4,6 +4,7 @@ internal import Linux
 /// Reads a container's log and, if asked to, goes on as it grows, across rotations, until the container has ended.
 struct LogReader {
     let options: LogOptions
+    let clock: any WallClock
     /// True while the container is running and may still write.
     let isRunning: @Sendable () -> Bool
 
@@ -34,7 +35,7 @@ struct LogReader {
                 continue
             }
             guard mayGrow else { return }
-            try await ContinuousClock().sleep(for: Self.followInterval)
+            try await self.clock.sleep(for: Self.followInterval)
         }
     }
 }

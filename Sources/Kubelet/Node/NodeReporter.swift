@@ -35,7 +35,7 @@ struct NodeReporter: Sendable {
                 return
             } catch {
                 self.context.logger.debug("could not register the node", metadata: [LogKey.error: "\(error)"])
-                try? await ContinuousClock().sleep(for: delay)
+                try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(7))
             }
         }
@@ -43,14 +43,14 @@ struct NodeReporter: Sendable {
 
     /// Reports until cancelled.
     func run() async {
-        var lastReport = self.context.steady.now()
+        var lastReport = self.context.clock.steady()
         while !Task.isCancelled {
             // Changes are noticed sooner while the runtime is not ready: pods wait for it.
-            await self.news.wait(atMost: Self.checkInterval)
+            await self.news.wait(atMost: Self.checkInterval, on: self.context.clock)
             guard !Task.isCancelled else { return }
             do {
-                let isDue = self.lease.isLost || self.context.steady.now() - lastReport >= Self.reportInterval
-                if try await self.report(isForced: isDue) { lastReport = self.context.steady.now() }
+                let isDue = self.lease.isLost || self.context.clock.steady() - lastReport >= Self.reportInterval
+                if try await self.report(isForced: isDue) { lastReport = self.context.clock.steady() }
             } catch {
                 self.context.logger.warning("could not report the node's status", metadata: [LogKey.error: "\(error)"])
             }

@@ -19,6 +19,7 @@ struct PluginRegistry: Sendable {
 
     let directory: String
     let handlers: [Handler]
+    let clock: any WallClock
     let logger: Logger
 
     /// The poll interval, the same as in Kubernetes.
@@ -38,7 +39,7 @@ struct PluginRegistry: Sendable {
         /// Nobody wants plugins of its kind.
         case unwanted
         /// Registration failed: a dependency, perhaps the API server, was unavailable.
-        case failed(retryAt: ContinuousClock.Instant)
+        case failed(retryAt: Instant)
     }
 
     /// Follows the directory until cancelled.
@@ -48,7 +49,7 @@ struct PluginRegistry: Sendable {
             let directory = self.directory
             let found = try? await FileThreads.run { try Self.sockets(in: directory) }
             if let found { await self.compare(found, &known) }
-            try? await ContinuousClock().sleep(for: Self.interval)
+            try? await self.clock.sleep(for: Self.interval)
         }
     }
 
@@ -74,7 +75,7 @@ struct PluginRegistry: Sendable {
             await self.handlers.first { $0.type == type }?.remove(name)
         }
         for (path, old) in known {
-            if case .failed(let retryAt) = old.answer, retryAt <= .now { known[path] = nil }
+            if case .failed(let retryAt) = old.answer, retryAt <= self.clock.steady() { known[path] = nil }
         }
         for (path, inode) in found.sorted(by: { $0.key < $1.key }) where known[path] == nil {
             do {
@@ -112,7 +113,7 @@ struct PluginRegistry: Sendable {
                 try await handler.add(info, info.endpoint.isEmpty ? path : info.endpoint)
                 answer = .taken(type: info.type, name: info.name)
             } catch {
-                answer = .failed(retryAt: .now + Self.retryInterval)
+                answer = .failed(retryAt: self.clock.steady() + Self.retryInterval)
                 complaint = "\(error)"
             }
         } else {

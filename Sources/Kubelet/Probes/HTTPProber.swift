@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import Transport
 
@@ -12,6 +13,7 @@ struct HTTPProber: Sendable {
         case error(String)
     }
 
+    let clock: any WallClock
     let logger: Logger
 
     private static let bodyBytesMax = 10 * 1024
@@ -30,9 +32,9 @@ struct HTTPProber: Sendable {
     /// Follows redirections as long as they stay on the host.
     func ask(_ first: HTTPProbeRequest, timeout: Duration) async -> Answer {
         var request = first
-        let deadline = ContinuousClock.now + timeout
+        let deadline = self.clock.steady() + timeout
         for _ in 0..<Self.redirectionsMax {
-            let (answer, location) = await self.exchange(request, timeout: deadline - ContinuousClock.now)
+            let (answer, location) = await self.exchange(request, timeout: deadline - self.clock.steady())
             guard let location, let next = request.redirected(to: location) else { return answer }
             request = next
         }

@@ -16,7 +16,10 @@ struct CPUReconciler: Sendable {
         var applied: [String: CPUSet] = [:]
         while !Task.isCancelled {
             await self.reconcile(&applied)
-            await self.cpus.changed.wait(atMost: self.context.configuration.cpuManagerReconcilePeriod)
+            await self.cpus.changed.wait(
+                atMost: self.context.configuration.cpuManagerReconcilePeriod,
+                on: self.context.clock
+            )
         }
     }
 

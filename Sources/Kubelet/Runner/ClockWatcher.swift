@@ -8,10 +8,12 @@ struct ClockWatcher: Sendable {
     private static let toleration = Duration.seconds(30)
 
     let clock: any WallClock
-    let steady: SteadyClock
 
     /// The wall clock's lead over the monotonic clock.
-    var lead: Duration { self.clock.now() - self.steady.now() }
+    var lead: Duration { self.clock.now() - self.steady() }
+
+    /// The steady time of the watched clock.
+    func steady() -> Instant { self.clock.steady() }
 
     /// True if the wall clock was stepped since `lead` was measured.
     func wasSet(since lead: Duration) -> Bool {
@@ -22,7 +24,7 @@ struct ClockWatcher: Sendable {
     /// Calls `wasSet` each time until the task is cancelled.
     func run(_ wasSet: () -> Void) async {
         var lead = self.lead
-        while (try? await ContinuousClock().sleep(for: Self.interval)) != nil {
+        while (try? await self.clock.sleep(for: Self.interval)) != nil {
             guard self.wasSet(since: lead) else { continue }
             lead = self.lead
             wasSet()
@@ -31,5 +33,5 @@ struct ClockWatcher: Sendable {
 }
 
 extension KubeletContext {
-    var clockWatcher: ClockWatcher { ClockWatcher(clock: self.clock, steady: self.steady) }
+    var clockWatcher: ClockWatcher { ClockWatcher(clock: self.clock) }
 }

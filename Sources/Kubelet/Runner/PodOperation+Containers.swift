@@ -148,7 +148,7 @@ extension PodOperation {
             } catch {
                 if error.isNotFound { return .containerStopped(id: id, nil) }
             }
-            try? await ContinuousClock().sleep(for: .seconds(1))
+            try? await self.context.clock.sleep(for: .seconds(1))
         }
         return nil
     }

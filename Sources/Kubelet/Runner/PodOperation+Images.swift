@@ -18,7 +18,7 @@ extension PodOperation {
         guard let container = self.snapshot.container(name) else {
             return .failure(OperationError("container \(name) is not in the pod"))
         }
-        let start = self.context.steady.now()
+        let start = self.context.clock.steady()
         let candidates = await self.credentials(for: container.image)
         let sandboxConfig: CRI.PodSandboxConfig
         do {
@@ -36,7 +36,7 @@ extension PodOperation {
                     sandboxConfig: sandboxConfig
                 )
                 let size = try await self.cri.imageStatus(container.image)?.size ?? 0
-                let duration = self.context.steady.now() - start
+                let duration = self.context.clock.steady() - start
                 return .success(PulledImage(reference: reference, sizeBytes: size, duration: duration))
             } catch {
                 failure = OperationError("\(error)")

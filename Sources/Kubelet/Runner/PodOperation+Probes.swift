@@ -17,8 +17,9 @@ extension PodOperation {
         let timeout = Duration.seconds(Int64(max(1, probe.timeoutSeconds)))
         // The runtime tells of a command's timeout when it has killed it.
         let slack = Duration.milliseconds(probe.handler.exec == nil ? 100 : 500)
-        let timer = ProbeTimer(timeout: timeout, slack: slack)
-        return timer.judge(await self.run(probe.handler, of: container, id, timeout: timeout))
+        let timer = ProbeTimer(timeout: timeout, slack: slack, startedAt: self.context.clock.steady())
+        let outcome = await self.run(probe.handler, of: container, id, timeout: timeout)
+        return timer.judge(outcome, now: self.context.clock.steady())
     }
 
     private func run(
@@ -31,7 +32,8 @@ extension PodOperation {
         if let exec = handler.exec { return await self.exec(exec.command, id: id, timeout: timeout) }
         if let action = handler.httpGet {
             guard let request = HTTPProbeRequest(action, target) else { return .error("invalid port") }
-            return await HTTPProber(logger: self.context.logger).run(request, timeout: timeout)
+            let prober = HTTPProber(clock: self.context.clock, logger: self.context.logger)
+            return await prober.run(request, timeout: timeout)
         }
         if let action = handler.tcpSocket {
             guard let port = target.port(action.port) else { return .error("invalid port") }

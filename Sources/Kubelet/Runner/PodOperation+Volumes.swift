@@ -25,7 +25,7 @@ extension PodOperation {
             mounter.mounted = driven.mapValues(\.path)
             var refreshes = builder.tokens.values.map(\.refreshAt)
             if driven.values.contains(where: \.isRepublished) {
-                refreshes.append(self.context.steady.now() + Self.republishInterval)
+                refreshes.append(self.context.clock.steady() + Self.republishInterval)
             }
             let (ready, payloads, refreshAt) = (mounter, builder, refreshes.min())
             let places = try await FileThreads.run { try ready.mount(payloads) }

@@ -59,7 +59,7 @@ struct PodOperation: Sendable {
                 let observation = try await observer.observe(podUID: self.pod.metadata.uid, known: known)
                 return .observed(.success(observation))
             } catch {
-                try? await ContinuousClock().sleep(for: .seconds(1))
+                try? await self.context.clock.sleep(for: .seconds(1))
             }
         }
         return nil

@@ -67,7 +67,7 @@ final class PodRunner: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
-                let actions = machine.handle(input, now: self.context.steady.now(), wall: self.context.clock.now())
+                let actions = machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.compareStatus(machine, after: input)
@@ -115,16 +115,16 @@ final class PodRunner: Sendable {
     private static let sleepMax = Duration.seconds(60)
 
     private func wake(at due: Instant, in group: inout DiscardingTaskGroup) {
-        let moment = min(due, self.context.steady.now() + Self.sleepMax)
+        let moment = min(due, self.context.clock.steady() + Self.sleepMax)
         let isEarliest = self.wakeAt.withLock { current -> Bool in
-            if let current, current <= moment, current > self.context.steady.now() { return false }
+            if let current, current <= moment, current > self.context.clock.steady() { return false }
             current = moment
             return true
         }
         guard isEarliest else { return }
         group.addTask {
             do {
-                try await ContinuousClock().sleep(for: moment - self.context.steady.now())
+                try await self.context.clock.sleep(for: moment - self.context.clock.steady())
             } catch {
                 return
             }
@@ -148,7 +148,9 @@ final class PodRunner: Sendable {
 
     /// Writes the pod's status until the pod has ended, and then deletes its object.
     private func showStatus() async {
-        guard await self.statuses.run(self.tools.cluster, self.context.logger) else { return }
+        guard await self.statuses.run(self.tools.cluster, clock: self.context.clock, logger: self.context.logger) else {
+            return
+        }
         let pod = self.pod
         var delay = Duration.milliseconds(100)
         while !Task.isCancelled {
@@ -161,7 +163,7 @@ final class PodRunner: Sendable {
                     "could not delete a pod that has ended",
                     metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
                 )
-                try? await ContinuousClock().sleep(for: delay)
+                try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(10))
             }
         }

@@ -29,13 +29,13 @@ final class PodTokens: Sendable {
         ask: () async throws -> (text: String, renewAfter: Duration, expiration: MetaV1.Time)
     ) async throws -> PayloadBuilder.Token {
         let known = self.tokens.withLock { $0[projection] }
-        if let known, known.token.refreshAt > clock.steady.now(), !clock.wasSet(since: known.lead) {
+        if let known, known.token.refreshAt > clock.steady(), !clock.wasSet(since: known.lead) {
             return known.token
         }
         let new = try await ask()
         let token = PayloadBuilder.Token(
             text: new.text,
-            refreshAt: clock.steady.now() + new.renewAfter,
+            refreshAt: clock.steady() + new.renewAfter,
             expiration: new.expiration
         )
         self.tokens.withLock { $0[projection] = Known(token: token, lead: clock.lead) }

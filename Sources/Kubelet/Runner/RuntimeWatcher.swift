@@ -10,6 +10,7 @@ internal import Wire
 struct RuntimeWatcher: Sendable {
     let cri: CRIClient
     let pods: PodManager
+    let clock: any WallClock
     let logger: Logger
 
     private static let pollInterval = Duration.seconds(1)
@@ -23,7 +24,7 @@ struct RuntimeWatcher: Sendable {
             // A runtime without events is asked for them again now and then: it may have been replaced by a newer one.
             for _ in 0..<Self.pollsBetweenEvents where !Task.isCancelled {
                 await self.check(&seen)
-                try? await ContinuousClock().sleep(for: Self.pollInterval)
+                try? await self.clock.sleep(for: Self.pollInterval)
             }
         }
     }
@@ -39,7 +40,7 @@ struct RuntimeWatcher: Sendable {
                     return true
                 } catch {
                     if (error as? GRPCStatus)?.code == .unimplemented { return false }
-                    try? await ContinuousClock().sleep(for: Self.pollInterval)
+                    try? await self.clock.sleep(for: Self.pollInterval)
                     return true
                 }
             }
@@ -49,7 +50,7 @@ struct RuntimeWatcher: Sendable {
                 var interval = Self.pollInterval
                 while !Task.isCancelled {
                     await self.check(&seen)
-                    await doubt.wait(atMost: interval)
+                    await doubt.wait(atMost: interval, on: self.clock)
                     interval = Self.checkInterval
                 }
                 return true

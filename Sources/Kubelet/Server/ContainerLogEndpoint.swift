@@ -31,7 +31,7 @@ struct ContainerLogEndpoint {
         }
         try await response.sendHead(status: 200, headers: ["content-type": "text/plain; charset=utf-8"])
         let (uid, pods) = (pod.metadata.uid, self.pods)
-        let reader = LogReader(options: options) {
+        let reader = LogReader(options: options, clock: self.context.clock) {
             // Once the container of this restart has ended nothing is added to its log.
             guard let now = pods.pod(uid: uid) else { return false }
             return ContainerLogChoice.isRunning(container, restart: restart, in: now)

@@ -15,6 +15,7 @@ struct KubeletServing: Sendable {
     private let renew: (@Sendable () throws -> Void)?
     private let requested: (manager: CertificateManager, pairs: AsyncStream<KeyPair>)?
     private let make: @Sendable (RenewableCertificate) throws -> KubeletServer
+    private let clock: any WallClock
     private let logger: Logger
 
     /// Nil when the kubelet is to serve nothing.
@@ -22,6 +23,7 @@ struct KubeletServing: Sendable {
         let configuration = context.configuration
         guard let port = configuration.port else { return nil }
         self.port = port
+        self.clock = context.clock
         self.logger = context.logger
         self.make = {
             try KubeletServer(
@@ -69,7 +71,7 @@ struct KubeletServing: Sendable {
     }
 
     private func repeatedly(_ renew: () throws -> Void) async {
-        while (try? await ContinuousClock().sleep(for: Self.renewalInterval)) != nil {
+        while (try? await self.clock.sleep(for: Self.renewalInterval)) != nil {
             do {
                 try renew()
             } catch {

@@ -28,7 +28,7 @@ struct ShutdownManager: Sendable {
                     metadata: [LogKey.error: "\(error)"]
                 )
             }
-            try? await ContinuousClock().sleep(for: pause)
+            try? await self.context.clock.sleep(for: pause)
             pause = min(pause * 2, Self.pause.max)
         }
     }
@@ -53,13 +53,13 @@ struct ShutdownManager: Sendable {
             )
             self.pods.end(uid: uid, end)
         }
-        let deadline = ContinuousClock().now + step.limit
-        while ContinuousClock().now < deadline, !Task.isCancelled {
+        let deadline = self.context.clock.steady() + step.limit
+        while self.context.clock.steady() < deadline, !Task.isCancelled {
             let isAnyLeft = step.graces.keys.contains { uid in
                 self.pods.pod(uid: uid).map { !$0.status.isOver } ?? false
             }
             guard isAnyLeft else { return }
-            try? await ContinuousClock().sleep(for: Self.lookInterval)
+            try? await self.context.clock.sleep(for: Self.lookInterval)
         }
     }
 }

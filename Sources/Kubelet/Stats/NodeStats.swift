@@ -21,7 +21,7 @@ struct NodeStats {
                 of: Self.name,
                 nanoseconds: time.nanoseconds,
                 age: self.fields.now - start,
-                now: self.context.steady.now()
+                now: self.context.clock.steady()
             )
             node["startTime"] = StatsFields.time(start)
             node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate)

@@ -76,7 +76,7 @@ struct PodStats {
             of: name,
             nanoseconds: usage.usageCoreNanoSeconds.value,
             age: self.fields.now - start,
-            now: self.context.steady.now()
+            now: self.context.clock.steady()
         )
     }
 

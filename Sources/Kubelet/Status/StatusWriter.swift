@@ -35,7 +35,7 @@ final class StatusWriter: Sendable {
 
     /// Writes until the pod's object is to be deleted, or the task is cancelled.
     /// - Returns: whether it is to be deleted.
-    func run(_ cluster: any PodCluster, _ logger: Logger) async -> Bool {
+    func run(_ cluster: any PodCluster, clock: any WallClock, logger: Logger) async -> Bool {
         var delay = Self.delayMin
         while !Task.isCancelled {
             switch self.manager.withLock({ $0.next }) {
@@ -51,7 +51,7 @@ final class StatusWriter: Sendable {
                         "could not write a pod's status",
                         metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
                     )
-                    try? await ContinuousClock().sleep(for: delay)
+                    try? await clock.sleep(for: delay)
                     delay = min(delay * 2, Self.delayMax)
                 }
             }

@@ -117,7 +117,7 @@ package final class SharedInformers: Sendable {
         while !Task.isCancelled {
             switch reflector.next(now: self.clock.steady()) {
             case .pause(let until):
-                try await ContinuousClock().sleep(for: until - self.clock.steady())
+                try await self.clock.sleep(for: until - self.clock.steady())
             case .list:
                 await self.list(scope, &reflector)
             case .watch(let version):

@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 internal import Synchronization
 
@@ -5,27 +6,30 @@ internal import Synchronization
 final class TokenFile: Sendable {
     private struct State {
         var token: String
-        var readAt = ContinuousClock.now
+        var readAt: Instant
     }
 
     private let path: String
     private let interval: Duration
+    private let clock: any WallClock
     private let state: Mutex<State>
 
     /// - Parameters:
     ///   - token: what the file has just said.
     ///   - interval: how long that counts.
-    init(path: String, token: String, interval: Duration = .seconds(10)) {
+    init(path: String, token: String, interval: Duration = .seconds(10), clock: any WallClock = SystemWallClock()) {
         self.path = path
         self.interval = interval
-        self.state = Mutex(State(token: token))
+        self.clock = clock
+        self.state = Mutex(State(token: token, readAt: clock.steady()))
     }
 
     /// The token as it is now; the last one while the file cannot be read.
     var token: String {
         self.state.withLock { state in
-            if ContinuousClock.now - state.readAt >= self.interval {
-                state = State(token: (try? Kubeconfig.token(path: self.path)) ?? state.token)
+            let now = self.clock.steady()
+            if now - state.readAt >= self.interval {
+                state = State(token: (try? Kubeconfig.token(path: self.path)) ?? state.token, readAt: now)
             }
             return state.token
         }

@@ -32,7 +32,7 @@ package struct LeaderElector: Sendable {
         while !election.isLeader(now: self.clock.steady()) {
             await self.attempt(&election)
             if election.isLeader(now: self.clock.steady()) { break }
-            try await ContinuousClock().sleep(for: LeaderElection.retryPeriod)
+            try await self.clock.sleep(for: LeaderElection.retryPeriod)
         }
         self.logger.info("became the leader", metadata: [LogKey.name: "\(self.key)"])
         let won = election
@@ -48,7 +48,7 @@ package struct LeaderElector: Sendable {
         var election = won
         do {
             while election.isLeader(now: self.clock.steady()) {
-                try await ContinuousClock().sleep(for: LeaderElection.retryPeriod)
+                try await self.clock.sleep(for: LeaderElection.retryPeriod)
                 await self.attempt(&election)
             }
         } catch {

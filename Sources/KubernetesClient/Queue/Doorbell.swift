@@ -1,3 +1,4 @@
+package import Core
 internal import Synchronization
 
 /// A wake-up signal on which one task sleeps until another has work for it, or until a deadline. Rings are not lost:
@@ -49,10 +50,10 @@ package final class Doorbell: Sendable {
     }
 
     /// Sleeps until the bell rings, `duration` has passed, or the task is cancelled.
-    package func wait(atMost duration: Duration) async {
+    package func wait(atMost duration: Duration, on clock: any WallClock) async {
         guard duration > .zero else { return }
         await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await ContinuousClock().sleep(for: duration) }
+            group.addTask { try? await clock.sleep(for: duration) }
             group.addTask { await self.wait() }
             await group.next()
             group.cancelAll()

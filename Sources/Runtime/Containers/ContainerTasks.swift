@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 internal import RPC
 internal import Wire
@@ -124,7 +125,7 @@ struct ContainerTasks: Sendable {
         var status = try await self.shims.state(of: record).status
         // A runtime that was killed may have left the shim at work on the creation.
         for _ in 0..<200 where status == .unknown {
-            try await ContinuousClock().sleep(for: .milliseconds(50))
+            try await self.context.clock.sleep(for: .milliseconds(50))
             status = try await self.shims.state(of: record).status
         }
         guard status == .created || status == .running else { return }

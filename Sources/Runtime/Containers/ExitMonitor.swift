@@ -62,7 +62,7 @@ final class ExitMonitor: Sendable {
                     "connection to container's shim is lost",
                     metadata: ["container.id": "\(id)", "\(LogKey.error)": "\(error)"]
                 )
-                try? await ContinuousClock().sleep(for: .milliseconds(100))
+                try? await self.context.clock.sleep(for: .milliseconds(100))
             }
         } while await self.tasks.status(of: id) != nil
         await self.lost(id)

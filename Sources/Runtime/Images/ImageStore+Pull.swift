@@ -21,6 +21,7 @@ extension ImageStore {
             reference,
             hosts: try hosts.find(for: reference.registry),
             credentials: credentials,
+            clock: self.clock,
             logger: logger
         )
         do {

@@ -1,3 +1,4 @@
+package import Core
 internal import Linux
 internal import Synchronization
 internal import Wire
@@ -10,6 +11,7 @@ package final class ImageStore: Sendable {
     let paths: ImagePaths
     let content: ContentStore
     let layers: LayerStore
+    let clock: any WallClock
     var room: DiskRoom { DiskRoom(directory: self.paths.root) }
     /// For what pulls have in common: content by its digest, layers by name.
     let turns = Turns()
@@ -23,10 +25,11 @@ package final class ImageStore: Sendable {
     private let hasRemains = Atomic(false)
 
     /// Opens the store in a directory, which is made if missing. Layers hold set-uid programs: no other user gets in.
-    package init(directory: String) throws {
+    package init(directory: String, clock: any WallClock = SystemWallClock()) throws {
         self.paths = ImagePaths(root: directory)
         self.content = ContentStore(paths: self.paths)
         self.layers = LayerStore(paths: self.paths)
+        self.clock = clock
         try Files.makeRestricted(directory)
         for path in [self.paths.blobs, self.paths.layers, self.paths.ingest] { try Files.makeDirectories(path) }
         self.takeReserve()

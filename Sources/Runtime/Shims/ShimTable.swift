@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Linux
 internal import NIOCore
@@ -15,14 +16,16 @@ actor ShimTable {
     private let isForeign: Bool
     private let paths: RuntimePaths
     private let instance: String
+    private let clock: any WallClock
     private var clients: [String: TTRPCClient] = [:]
 
     /// - Parameter isForeign: whether the program is not Martlet's own; see `ForeignShim`.
-    init(program: String, isForeign: Bool, paths: RuntimePaths, instance: String) {
+    init(program: String, isForeign: Bool, paths: RuntimePaths, instance: String, clock: any WallClock) {
         self.program = program
         self.isForeign = isForeign
         self.paths = paths
         self.instance = instance
+        self.clock = clock
     }
 
     /// The shim of a pod, started if there is none.
@@ -71,7 +74,7 @@ actor ShimTable {
             } catch let error as IOError where Self.goneErrors.contains(error.errnoCode) {
                 return nil
             } catch {
-                try await ContinuousClock().sleep(for: .seconds(1))
+                try await self.clock.sleep(for: .seconds(1))
             }
         }
         return nil

@@ -80,8 +80,12 @@ struct ContainerSessions: Sendable {
         defer { for path in all { try? Files.remove(path) } }
         for path in all { try Files.makeFIFO(path) }
         var pumps: [OutputPump] = []
-        if let sink = streams.output { pumps.append(try OutputPump(path: paths.output, sink: sink)) }
-        if let sink = streams.error { pumps.append(try OutputPump(path: paths.error, sink: sink)) }
+        if let sink = streams.output {
+            pumps.append(try OutputPump(path: paths.output, clock: self.context.clock, sink: sink))
+        }
+        if let sink = streams.error {
+            pumps.append(try OutputPump(path: paths.error, clock: self.context.clock, sink: sink))
+        }
         do {
             try await process.create(description, paths)
             try await Self.start(process)

@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import Streams
 internal import Transport
@@ -11,6 +12,7 @@ struct SPDYRemoteCommand: Sendable {
     let version: Int
     let options: StreamTicket.Options
     let command: RemoteCommand
+    let clock: any WallClock
 
     private var expected: Set<String> {
         var names: Set<String> = ["error"]
@@ -49,7 +51,7 @@ struct SPDYRemoteCommand: Sendable {
                 return nil
             }
             group.addTask {
-                try? await ContinuousClock().sleep(for: Self.patience)
+                try? await self.clock.sleep(for: Self.patience)
                 return nil
             }
             defer { group.cancelAll() }

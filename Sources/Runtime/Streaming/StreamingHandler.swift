@@ -87,7 +87,12 @@ struct StreamingHandler: HTTPHandler {
         }
         guard let options = ticket.options else { return }
         let version = ChannelProtocol(name: chosen)?.version ?? chosen.utf8.dropFirst().first.map { Int($0) - 48 } ?? 1
-        await SPDYRemoteCommand(version: version, options: options, command: self.command(ticket)).run(spdy)
+        await SPDYRemoteCommand(
+            version: version,
+            options: options,
+            command: self.command(ticket),
+            clock: self.engine.context.clock
+        ).run(spdy)
     }
 
     /// Carries out an exec or attach on a client's streams. It goes on when the client is gone.

@@ -10,6 +10,7 @@ struct OptionalPluginTests {
     private struct StoppedClock: WallClock {
         let moment = SystemWallClock().now()
         func now() -> Instant { self.moment }
+        func steady() -> Instant { SystemWallClock().steady() }
     }
 
     private static let core = "/api/v1/namespaces/default"

@@ -7,7 +7,7 @@ import Wire
 
 /// When kubelets are asked, and when there is an answer.
 struct UsageRoundsTests {
-    private let start = ContinuousClock.now
+    private let start = Instant(nanosecondsSinceEpoch: 0)
 
     private static func nodes(_ names: String...) -> [CoreV1.Node] {
         names.map { name in CoreV1.Node { $0.metadata.name = name } }

@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import KubernetesClient
 import Testing
@@ -16,7 +17,7 @@ struct CSINodeTests {
             )
             options.bootstrapKubeconfigPath = "\(server.scratch)/bootstrap.conf"
             let client = try await KubeletCredentials(options, nodeName: "n1", logger: SigningServer.logger).client
-            let recorder = CSINodeRecorder(client: client, nodeName: "n1")
+            let recorder = CSINodeRecorder(client: client, nodeName: "n1", clock: SystemWallClock())
             // A driver may be there before the node is registered.
             async let early: Void = recorder.record("d", CSI.NodeGetInfoResponse { $0.nodeId = "id-1" })
             try await client.create(CoreV1.Node { $0.metadata.name = "n1" })

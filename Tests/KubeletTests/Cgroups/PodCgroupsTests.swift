@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import Logging
 import Synchronization
@@ -51,7 +52,10 @@ struct PodCgroupsTests {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let cgroups = PodCgroups(configuration, machine: machine, writer: self.groups, logger: logger)
         let reports = Reports()
-        let enforcer = NodeEnforcer(configuration: configuration, cgroups: cgroups) { type, reason, message in
+        let enforcer = NodeEnforcer(configuration: configuration, cgroups: cgroups, clock: SystemWallClock()) {
+            type,
+            reason,
+            message in
             reports.lines.withLock { $0.append("\(type) \(reason): \(message)") }
         }
         return (cgroups, enforcer, reports)

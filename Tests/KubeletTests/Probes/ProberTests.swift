@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import RPC
 import Synchronization
@@ -9,7 +10,7 @@ import Wire
 
 /// Probes over the network, against what really listens.
 struct ProberTests {
-    private static let prober = HTTPProber(logger: ContainerListener.logger)
+    private static let prober = HTTPProber(clock: SystemWallClock(), logger: ContainerListener.logger)
 
     private static func request(_ path: String, _ port: Int32, sender: String = "probe") throws -> HTTPProbeRequest {
         let action = CoreV1.HTTPGetAction {

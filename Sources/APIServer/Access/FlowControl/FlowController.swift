@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Synchronization
 
@@ -11,8 +12,8 @@ final class FlowController: Sendable {
     private let totalSeats: Int
     /// Maximum time a request may be queued before it is rejected.
     private let waitMax: Duration
-    private let clock = ContinuousClock()
-    private let start = ContinuousClock.now
+    private let clock: any WallClock
+    private let start: Instant
     private let state = Mutex(FlowState())
 
     /// Nil when the kinds of flow control are not served.
@@ -24,9 +25,11 @@ final class FlowController: Sendable {
         self.levels = ObjectMirror(levels, watchCaches)
         self.totalSeats = totalSeats
         self.waitMax = waitMax
+        self.clock = stored.clock
+        self.start = stored.clock.steady()
     }
 
-    private var now: Duration { self.clock.now - self.start }
+    private var now: Duration { self.clock.steady() - self.start }
 
     /// Keeps up with the objects, and refuses what has waited too long, until the task is cancelled.
     func run() async {

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Synchronization
@@ -23,7 +24,7 @@ final class ObjectCounts: Sendable {
     func run() async {
         repeat {
             await self.look()
-        } while (try? await ContinuousClock().sleep(for: Self.interval)) != nil
+        } while (try? await self.stored.clock.sleep(for: Self.interval)) != nil
     }
 
     /// Looks now.

@@ -16,7 +16,7 @@ extension ServiceAllocation {
     /// Compares the ranges with the services again and again, until the task is cancelled.
     func keepRepaired(from stored: StoredObjects, logger: Logger) async {
         var leaked = (addresses: LeakedNumbers(), ports: LeakedNumbers())
-        while (try? await ContinuousClock().sleep(for: Self.repairInterval)) != nil {
+        while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {
             do {
                 let held = try await self.held(stored)
                 try await self.addressAllocator.repair(held.addresses, &leaked.addresses)

@@ -62,7 +62,7 @@ struct APIServiceRegistration: Sendable {
                     metadata: [LogKey.error: "\(error)"]
                 )
                 changed.yield()
-                try? await ContinuousClock().sleep(for: .milliseconds(100))
+                try? await self.service.clock.sleep(for: .milliseconds(100))
             }
         }
     }

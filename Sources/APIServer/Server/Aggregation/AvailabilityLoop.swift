@@ -33,12 +33,12 @@ struct AvailabilityLoop: Sendable {
                 let watched = try await [own] + self.changes(of: references)
                 let isWell = await self.look(all)
                 let wait = isWell ? (references.isEmpty ? nil : Self.interval) : pause
-                let isChanged = await Self.change(of: watched, upTo: wait)
+                let isChanged = await self.change(of: watched, upTo: wait)
                 pause = isWell || isChanged ? Self.pause.first : min(pause * 2, Self.pause.last)
             } catch {
                 if Task.isCancelled { return }
                 self.warn("availability of API services not looked after", error)
-                try? await ContinuousClock().sleep(for: .seconds(1))
+                try? await self.service.clock.sleep(for: .seconds(1))
             }
         }
     }
@@ -60,11 +60,11 @@ struct AvailabilityLoop: Sendable {
     }
 
     /// Waits for a change, but no longer than `wait`; returns whether there was one.
-    private static func change(of watched: [CacheChange], upTo wait: Duration?) async -> Bool {
+    private func change(of watched: [CacheChange], upTo wait: Duration?) async -> Bool {
         await withTaskGroup(of: Bool.self) { group in
             if let wait {
                 group.addTask {
-                    try? await ContinuousClock().sleep(for: wait)
+                    try? await self.service.clock.sleep(for: wait)
                     return false
                 }
             }

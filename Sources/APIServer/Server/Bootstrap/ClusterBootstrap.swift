@@ -51,7 +51,7 @@ struct ClusterBootstrap: Sendable {
             ] + steps
         // By the steps' places, in which generation nothing was left to do.
         var settled: [Int: UInt64] = [:]
-        while (try? await ContinuousClock().sleep(for: self.interval)) != nil {
+        while (try? await self.service.clock.sleep(for: self.interval)) != nil {
             for (place, step) in steps.enumerated() {
                 let generation = step.generation?()
                 if let generation, settled[place] == generation { continue }

@@ -33,7 +33,7 @@ struct CustomResourceCleanup: Sendable {
         let instances = self.service.stored.objects(codec)
         try await self.deleteAll(instances)
         guard try await instances.list().isEmpty else {
-            try await ContinuousClock().sleep(for: Self.pause)
+            try await self.service.clock.sleep(for: Self.pause)
             throw StatusError.internalError("objects of \(name) remain")
         }
         try await self.finish(name, reason: "InstanceDeletionCompleted", message: "removed all instances")

@@ -120,7 +120,7 @@ final class CustomResourceDefinitions: Sendable {
                     metadata: ["name": "\(definition.metadata.name)", LogKey.error: "\(error)"]
                 )
                 self.changed.yield()
-                try? await ContinuousClock().sleep(for: .milliseconds(100))
+                try? await self.service.clock.sleep(for: .milliseconds(100))
             }
         }
     }

@@ -34,7 +34,7 @@ final class UsageCollector: Sendable {
     /// The collected usage; the first caller waits until it is available.
     func known() async throws -> UsageRounds {
         let gate = self.state.withLock { state in
-            state.rounds.ask(now: .now)
+            state.rounds.ask(now: self.clock.steady())
             return state.gate
         }
         self.questions.continuation.yield()
@@ -46,22 +46,22 @@ final class UsageCollector: Sendable {
     func run() async {
         for await _ in self.questions.stream {
             await withDiscardingTaskGroup { group in
-                while !Task.isCancelled, !self.state.withLock({ $0.rounds.isIdle(now: .now) }) {
+                while !Task.isCancelled, !self.state.withLock({ $0.rounds.isIdle(now: self.clock.steady()) }) {
                     let pause = await self.beginRound(&group)
-                    try? await ContinuousClock().sleep(for: pause)
+                    try? await self.clock.sleep(for: pause)
                 }
                 group.cancelAll()
             }
             // What was known would be old when somebody asks again. Who asks just now takes it as it is.
             self.state.withLock { state in
-                if state.rounds.isIdle(now: .now) { state = State() }
+                if state.rounds.isIdle(now: self.clock.steady()) { state = State() }
             }
         }
     }
 
     private func beginRound(_ group: inout DiscardingTaskGroup) async -> Duration {
         guard let nodes = try? await self.stored.list(CoreV1.Node.self) else { return .seconds(1) }
-        let (workers, pause) = self.state.withLock { $0.rounds.begin(nodes, now: .now) }
+        let (workers, pause) = self.state.withLock { $0.rounds.begin(nodes, now: self.clock.steady()) }
         for _ in 0..<workers {
             group.addTask {
                 while let node = self.state.withLock({ $0.rounds.take() }) { await self.read(node) }
@@ -72,7 +72,7 @@ final class UsageCollector: Sendable {
     }
 
     private func openIfSettled() {
-        let gate = self.state.withLock { $0.rounds.isSettled(now: .now) ? $0.gate : nil }
+        let gate = self.state.withLock { $0.rounds.isSettled(now: self.clock.steady()) ? $0.gate : nil }
         gate?.open()
     }
 

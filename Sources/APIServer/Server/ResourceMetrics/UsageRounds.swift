@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 
 /// Decides which kubelets are asked when, and keeps what they said.
@@ -16,8 +17,8 @@ struct UsageRounds: Sendable {
     /// Kubelets that are asked at the same time.
     private static let workersMax = 64
 
-    private var asked: ContinuousClock.Instant?
-    private var began: ContinuousClock.Instant?
+    private var asked: Instant?
+    private var began: Instant?
     private var pause = Self.firstPause
     private var nodes: Set<String> = []
     private var histories: [String: UsageHistory] = [:]
@@ -30,16 +31,16 @@ struct UsageRounds: Sendable {
     subscript(node: String) -> UsageHistory? { self.histories[node] }
 
     /// Somebody wants to know.
-    mutating func ask(now: ContinuousClock.Instant) { self.asked = now }
+    mutating func ask(now: Instant) { self.asked = now }
 
     /// Nobody has wanted to know for long.
-    func isIdle(now: ContinuousClock.Instant) -> Bool {
+    func isIdle(now: Instant) -> Bool {
         self.asked.map { now - $0 >= Self.interest } ?? true
     }
 
     /// Begins a round over all nodes but those that have not answered in the last.
     /// - Returns: how many more workers are to take nodes, and when the next round is due.
-    mutating func begin(_ nodes: [CoreV1.Node], now: ContinuousClock.Instant) -> (workers: Int, pause: Duration) {
+    mutating func begin(_ nodes: [CoreV1.Node], now: Instant) -> (workers: Int, pause: Duration) {
         let names = Set(nodes.map(\.metadata.name))
         self.nodes = names
         self.histories = self.histories.filter { names.contains($0.key) }
@@ -73,7 +74,7 @@ struct UsageRounds: Sendable {
     }
 
     /// True if requests can be answered: every node's usage is known or has timed out.
-    func isSettled(now: ContinuousClock.Instant) -> Bool {
+    func isSettled(now: Instant) -> Bool {
         guard let began = self.began else { return false }
         return self.nodes.allSatisfy { node in
             guard !self.failed.contains(node), self.histories[node]?.node == nil else { return true }

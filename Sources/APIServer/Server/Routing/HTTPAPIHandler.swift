@@ -23,7 +23,7 @@ struct HTTPAPIHandler: HTTPHandler {
         let apiRequest = self.request(request)
         // The record has the request, which has its notes, which have the record: nothing of it would ever go.
         defer { apiRequest.notes.audit(nil) }
-        let began = ContinuousClock.now
+        let began = self.clock.steady()
         let labels = self.metrics.begin(apiRequest)
         if !apiRequest.info.isLongRunning || apiRequest.info.verb == "watch" { response.limitStalls() }
         let answer = await self.answer(apiRequest, from: request, to: response)
@@ -52,7 +52,7 @@ struct HTTPAPIHandler: HTTPHandler {
             )
             response.reset()
         }
-        self.metrics.end(apiRequest, as: labels, sent, duration: ContinuousClock.now - began)
+        self.metrics.end(apiRequest, as: labels, sent, duration: self.clock.steady() - began)
         if let audit { self.router.audit?.complete(audit, sent) }
     }
 

@@ -112,7 +112,7 @@ final class EncryptionAtRest: Sendable {
 
     private func probe() async {
         var ending: [KMSProvider] = []
-        while (try? await ContinuousClock().sleep(for: Self.probeInterval)) != nil {
+        while (try? await self.clock.sleep(for: Self.probeInterval)) != nil {
             for plugin in self.plugins { await plugin.probe() }
             for plugin in ending { await plugin.shutdown() }
             ending = self.current.change { current in
@@ -137,7 +137,7 @@ final class EncryptionAtRest: Sendable {
                     self.logger.error("encryption at rest", metadata: [LogKey.error: "\(text)"])
                 }
                 failure = text
-                try? await ContinuousClock().sleep(for: Self.pause)
+                try? await self.clock.sleep(for: Self.pause)
                 self.changed.yield()
             }
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import Store
 
@@ -6,13 +7,13 @@ struct Compactor: Sendable {
     private static let interval = Duration.seconds(300)
 
     let store: any KeyValueStore
+    let clock: any WallClock
     let logger: Logger
 
     /// Compacts until the task is cancelled.
     func run() async {
-        let clock = ContinuousClock()
         var previous: Int64?
-        while (try? await clock.sleep(for: Self.interval)) != nil {
+        while (try? await self.clock.sleep(for: Self.interval)) != nil {
             do {
                 let current = try await self.store.currentRevision()
                 if let previous { try await self.store.compact(at: previous) }

@@ -33,10 +33,11 @@ final class FieldIndex: Sendable {
     let codec: StorageCodec
     private let path: MessagePath
     private let store: any KeyValueStore
+    private let clock: any WallClock
     private let state = Mutex(State())
 
     /// Nil where there is no such kind or no such field.
-    init?(_ field: String, of definition: ResourceDefinition?, in store: any KeyValueStore) {
+    init?(_ field: String, of definition: ResourceDefinition?, in store: any KeyValueStore, clock: any WallClock) {
         guard let codec = definition.flatMap({ StorageCodec($0) }),
             let path = MessagePath(codec.definition.schema, field)
         else { return nil }
@@ -44,6 +45,7 @@ final class FieldIndex: Sendable {
         self.codec = codec
         self.path = path
         self.store = store
+        self.clock = clock
     }
 
     /// The objects that have the text in the field, in the order of their keys, as of one revision: the newest.
@@ -86,7 +88,7 @@ final class FieldIndex: Sendable {
                 return state.waiters
             }
             for waiter in waiters { waiter.resume() }
-            try? await ContinuousClock().sleep(for: Self.pauseAfterFailure)
+            try? await self.clock.sleep(for: Self.pauseAfterFailure)
         }
     }
 

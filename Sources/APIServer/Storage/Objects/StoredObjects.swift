@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Wire
@@ -11,6 +12,7 @@ struct StoredObjects: Sendable {
     let servers: RemoteServers
     /// True if webhook Services are reached at their endpoints rather than their cluster IP.
     let routesToEndpoints: Bool
+    let clock: any WallClock
     /// Nil where pods are not served.
     let podsByNode: FieldIndex?
 
@@ -19,15 +21,17 @@ struct StoredObjects: Sendable {
         store: any KeyValueStore,
         eventLeases: EventLeases,
         servers: RemoteServers,
-        routesToEndpoints: Bool
+        routesToEndpoints: Bool,
+        clock: any WallClock
     ) {
         self.catalog = catalog
         self.store = store
         self.eventLeases = eventLeases
         self.servers = servers
         self.routesToEndpoints = routesToEndpoints
+        self.clock = clock
         let pods = catalog.resources.resource(of: CoreV1.Pod.groupVersionKind)
-        self.podsByNode = FieldIndex("spec.nodeName", of: pods, in: store)
+        self.podsByNode = FieldIndex("spec.nodeName", of: pods, in: store, clock: clock)
     }
 
     var resources: ResourceRegistry { self.catalog.resources }

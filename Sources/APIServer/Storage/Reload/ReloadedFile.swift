@@ -46,7 +46,7 @@ final class ReloadedFile: Sendable {
     func run(logger: Logger, _ apply: (String) async throws -> Void) async {
         repeat {
             await self.check(logger, apply)
-        } while (try? await ContinuousClock().sleep(for: Self.interval)) != nil
+        } while (try? await self.clock.sleep(for: Self.interval)) != nil
     }
 
     /// Looks at the file once.

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Wire
@@ -6,9 +7,11 @@ internal import Wire
 struct CacheFollower: Sendable {
     private let objects: ResourceStorage
     private let watchCache: WatchCache
+    private let clock: any WallClock
 
     init(_ objects: ResourceStorage, _ watchCaches: WatchCaches) {
         self.objects = objects
+        self.clock = watchCaches.clock
         self.watchCache = watchCaches.watchCache(for: objects)
     }
 
@@ -25,7 +28,7 @@ struct CacheFollower: Sendable {
                 try await self.follow(reset: reset, change: change)
             } catch {
                 // Fallen behind, or the store failed: begin anew.
-                try? await ContinuousClock().sleep(for: .milliseconds(100))
+                try? await self.clock.sleep(for: .milliseconds(100))
             }
         }
     }

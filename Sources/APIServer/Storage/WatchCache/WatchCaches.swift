@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Logging
 internal import Store
@@ -16,13 +17,15 @@ final class WatchCaches: Sendable {
     }
 
     private let store: any KeyValueStore
+    let clock: any WallClock
     private let logger: Logger
     private let watchCaches = Mutex<[CacheKey: WatchCache]>([:])
     private let started: AsyncStream<WatchCache>
     private let starter: AsyncStream<WatchCache>.Continuation
 
-    init(store: any KeyValueStore, logger: Logger) {
+    init(store: any KeyValueStore, clock: any WallClock, logger: Logger) {
         self.store = store
+        self.clock = clock
         self.logger = logger
         (self.started, self.starter) = AsyncStream.makeStream()
     }
@@ -59,16 +62,17 @@ final class WatchCaches: Sendable {
 
     /// Runs the caches until the task is cancelled.
     func run() async {
-        let clock = ContinuousClock()
         await withDiscardingTaskGroup { group in
             group.addTask {
-                while (try? await clock.sleep(for: Self.progressInterval)) != nil {
+                while (try? await self.clock.sleep(for: Self.progressInterval)) != nil {
                     for watchCache in self.watchCaches.withLock({ Array($0.values) }) { watchCache.requestProgress() }
                 }
             }
             for await watchCache in self.started {
                 group.addTask {
-                    await watchCache.run(logger: self.logger) { try await clock.sleep(for: Self.pauseAfterFailure) }
+                    await watchCache.run(logger: self.logger) {
+                        try await self.clock.sleep(for: Self.pauseAfterFailure)
+                    }
                 }
             }
             group.cancelAll()

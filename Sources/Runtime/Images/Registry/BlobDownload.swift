@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import Linux
 internal import NIOCore
@@ -17,6 +18,7 @@ final class BlobDownload: Sendable {
     private let size: Int64
     private let path: String
     private let patience: Duration
+    private let clock: any WallClock
     private let onWrite: @Sendable () -> Void
     /// Whatever has come, in all attempts.
     private let arrived = Atomic<Int64>(0)
@@ -34,6 +36,7 @@ final class BlobDownload: Sendable {
         size: Int64,
         path: String,
         patience: Duration = .seconds(60),
+        clock: any WallClock,
         onWrite: @escaping @Sendable () -> Void = {}
     ) {
         self.connection = connection
@@ -41,6 +44,7 @@ final class BlobDownload: Sendable {
         self.size = size
         self.path = path
         self.patience = patience
+        self.clock = clock
         self.onWrite = onWrite
     }
 
@@ -63,7 +67,7 @@ final class BlobDownload: Sendable {
                 fruitless = now > most ? 0 : fruitless + 1
                 most = max(most, now)
                 guard fruitless < Self.fruitlessMax else { throw error }
-                try await ContinuousClock().sleep(for: Self.pause * (fruitless + 1))
+                try await self.clock.sleep(for: Self.pause * (fruitless + 1))
             }
         }
     }
@@ -134,7 +138,7 @@ final class BlobDownload: Sendable {
                 throw RuntimeError(.unavailable, "\(self.digest): nothing came for \(self.patience)")
             }
             seen = now
-            try await ContinuousClock().sleep(for: self.patience)
+            try await self.clock.sleep(for: self.patience)
         }
     }
 }

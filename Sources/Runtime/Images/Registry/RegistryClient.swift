@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 internal import Logging
 
@@ -5,18 +6,21 @@ internal import Logging
 final class RegistryClient: Sendable {
     private let connections: [RegistryConnection]
     private let reference: ImageReference
+    private let clock: any WallClock
     private let logger: Logger
 
     init(
         _ reference: ImageReference,
         hosts: [RegistryHost],
         credentials: RegistryCredentials?,
+        clock: any WallClock,
         logger: Logger
     ) {
         self.connections = hosts.map {
             RegistryConnection($0, reference, credentials: credentials, logger: logger)
         }
         self.reference = reference
+        self.clock = clock
         self.logger = logger
     }
 
@@ -35,7 +39,7 @@ final class RegistryClient: Sendable {
         onWrite: @escaping @Sendable () -> Void
     ) async throws {
         try await self.first(.pull) { connection in
-            let download = BlobDownload(connection, digest, size: size, path: path, onWrite: onWrite)
+            let download = BlobDownload(connection, digest, size: size, path: path, clock: self.clock, onWrite: onWrite)
             let found = try await download.run()
             guard found == digest else { throw RuntimeError(.corrupt, "content \(digest) has the digest \(found)") }
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import RPC
 internal import Transport
@@ -28,6 +29,8 @@ final class KMSPlugin: Sendable {
     let settings: Settings
     private let http: HTTPClient
     private let client: GRPCClient
+    /// Real time, whatever the server's clock: retries share one deadline with calls, which the transport times out.
+    private let clock = SystemWallClock()
 
     init(_ settings: Settings, logger: Logger) throws {
         self.settings = settings
@@ -64,16 +67,16 @@ final class KMSPlugin: Sendable {
         _ method: RPCMethod<Request, Response>,
         _ request: Request
     ) async throws -> Response {
-        let deadline = ContinuousClock.now + self.settings.timeout
+        let deadline = self.clock.steady() + self.settings.timeout
         while true {
             do {
-                return try await self.client.call(method, request, timeout: deadline - ContinuousClock.now)
+                return try await self.client.call(method, request, timeout: deadline - self.clock.steady())
             } catch let status as GRPCStatus where status.wasNotSent {
-                guard ContinuousClock.now + Self.pause < deadline else {
+                guard self.clock.steady() + Self.pause < deadline else {
                     let cause = "connection error: desc = \"transport: Error while dialing: \(status.message)\""
                     throw Failure(GRPCStatus(.deadlineExceeded, "latest balancer error: \(cause)"))
                 }
-                try await ContinuousClock().sleep(for: Self.pause)
+                try await self.clock.sleep(for: Self.pause)
             } catch let status as GRPCStatus where status.code == .deadlineExceeded {
                 throw Failure(GRPCStatus(.deadlineExceeded, "context deadline exceeded"))
             } catch let status as GRPCStatus {
