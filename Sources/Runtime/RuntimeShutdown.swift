@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 package import Logging
 internal import Wire
@@ -21,12 +22,21 @@ package enum RuntimeShutdown {
                 }
             }
         }
-        try engine.records.catchUp()
+        do {
+            try engine.records.catchUp()
+        } catch {
+            logger.warning("the containers' exit codes could not be written", metadata: [LogKey.error: "\(error)"])
+        }
     }
 
     private static func stop(_ sandbox: String, in engine: RuntimeEngine) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for container in engine.records.containers(ofSandbox: sandbox) {
+                // One that never ran must not count as failed.
+                guard container.state != .created else {
+                    group.addTask { try await engine.containers.removeContainer(container.id) }
+                    continue
+                }
                 let grace = container.config.annotations[Self.gracePeriodKey].flatMap { Int64($0) } ?? 30
                 group.addTask { try await engine.containers.stopContainer(container.id, graceSeconds: grace) }
             }

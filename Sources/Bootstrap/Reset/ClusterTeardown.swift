@@ -29,17 +29,20 @@ struct ClusterTeardown {
         guard includingPods else {
             return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
         }
+        let lock = Self.lock(layout)
         try await self.console.step("pods") {
             try await RuntimeShutdown.run(layout.runtimeConfiguration, logger: self.logger)
         }
         try await self.restoreHost(layout)
         self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
+        withExtendedLifetime(lock) {}
     }
 
     /// `martlet reset`: nothing stays.
     func reset() async throws {
         let layout = ClusterLayout(self.options)
         try await self.console.step("process") { try await self.endProcess(layout) }
+        let lock = Self.lock(layout)
         try await self.console.step("containers") {
             try await RuntimeReset.run(layout.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
@@ -47,6 +50,18 @@ struct ClusterTeardown {
         let left = try await self.console.step("files") { try self.removeFiles() }
         for line in left { self.console.line(line) }
         if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
+        withExtendedLifetime(lock) {}
+    }
+
+    /// Keeps `martlet up` from starting a cluster that is being taken down.
+    private static func lock(_ layout: ClusterLayout) -> ProcessLock? {
+        guard Files.exists(layout.pidFile) else { return nil }
+        do {
+            return try ProcessLock(path: layout.pidFile)
+        } catch {
+            // A full disk is no reason to leave the pods running.
+            return nil
+        }
     }
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
