@@ -42,7 +42,7 @@ package enum DurationText {
 
     /// Nanoseconds; nil when the text is no duration, or one that leaves no room to add to it.
     package static func decode(_ text: String) -> Int64? {
-        guard let nanoseconds = try? Self.parse(text), abs(nanoseconds) < Self.nanosecondsMax else { return nil }
+        guard let nanoseconds = try? Self.parse(text), nanoseconds.magnitude < Self.nanosecondsMax else { return nil }
         return nanoseconds
     }
 

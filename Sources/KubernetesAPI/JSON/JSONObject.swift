@@ -35,8 +35,8 @@ package struct JSONObject: Sendable {
             if let newValue { return self.set(newValue, key, at: place) }
             guard let place else { return }
             self.members.remove(at: place)
-            self.places = nil
-            self.index()
+            self.places?[key] = nil
+            self.places = self.places?.mapValues { $0 > place ? $0 - 1 : $0 }
         }
     }
 

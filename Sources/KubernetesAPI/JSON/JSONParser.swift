@@ -279,4 +279,19 @@ package struct JSONParser {
         }
         return text
     }
+
+    /// The deepest nesting of arrays and objects in a well-formed JSON text.
+    package static func depth(of json: [UInt8]) -> Int {
+        var (depth, deepest, index, isInString) = (0, 0, 0, false)
+        while index < json.count {
+            let byte = json[index]
+            index += byte == UInt8(ascii: "\\") ? 2 : 1
+            if byte == UInt8(ascii: "\"") { isInString.toggle() }
+            guard !isInString else { continue }
+            if byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{") { depth += 1 }
+            if byte == UInt8(ascii: "]") || byte == UInt8(ascii: "}") { depth -= 1 }
+            deepest = max(deepest, depth)
+        }
+        return deepest
+    }
 }

@@ -14,21 +14,38 @@ struct JSONPatcher {
     mutating func apply(_ operation: JSONPatchOperation) throws(StatusError) {
         let value = operation.value ?? .null
         switch operation.kind {
-        case .add: try self.change(operation.path, .add(value))
-        case .replace: try self.change(operation.path, .replace(value))
+        case .add, .replace:
+            try Self.checkDepth(of: value.encoded, at: operation.path)
+            try self.change(operation.path, operation.kind == .add ? .add(value) : .replace(value))
         case .remove: try self.change(operation.path, .remove)
         case .test:
             guard (self.value(at: operation.path) ?? .null) == value else { throw Patch.unprocessable }
         case .move:
             let moved = try self.source(operation)
+            // To measure what moves down costs as much as to copy it.
+            if operation.path.tokens.count > operation.from?.tokens.count ?? 0 {
+                try self.charge(moved, at: operation.path)
+            }
             if let from = operation.from { try self.change(from, .remove) }
             try self.change(operation.path, .add(moved))
         case .copy:
             let copied = try self.source(operation)
-            self.copiedBytes += copied.encoded.count
-            guard self.copiedBytes <= Patch.copiedBytesMax else { throw Patch.unprocessable }
+            try self.charge(copied, at: operation.path)
             try self.change(operation.path, .add(copied))
         }
+    }
+
+    private mutating func charge(_ value: JSONValue, at pointer: JSONPointer) throws(StatusError) {
+        let json = value.encoded
+        self.copiedBytes += json.count
+        guard self.copiedBytes <= Patch.copiedBytesMax else { throw Patch.unprocessable }
+        try Self.checkDepth(of: json, at: pointer)
+    }
+
+    /// A few operations could nest a document deeper than the stack reaches.
+    private static func checkDepth(of json: [UInt8], at pointer: JSONPointer) throws(StatusError) {
+        guard pointer.tokens.count + JSONParser.depth(of: json) > JSONParser.depthMax else { return }
+        throw .badRequest("the patch nests the object deeper than \(JSONParser.depthMax) levels")
     }
 
     private func source(_ operation: JSONPatchOperation) throws(StatusError) -> JSONValue {

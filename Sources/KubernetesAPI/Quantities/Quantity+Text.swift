@@ -39,7 +39,7 @@ extension Quantity {
         guard let first = suffix.first, first == "e" || first == "E" else {
             throw QuantityError(Self.hasSuffixCharacters(suffix) ? .wrongSuffix : .wrongFormat)
         }
-        guard let exponent = Int(suffix.dropFirst()), abs(exponent) <= 1000 else {
+        guard let exponent = Int(suffix.dropFirst()), exponent.magnitude <= 1000 else {
             throw QuantityError(.wrongSuffix)
         }
         return (1, min(exponent, 30), .decimalExponent)

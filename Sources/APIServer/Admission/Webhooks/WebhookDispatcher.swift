@@ -148,7 +148,7 @@ extension WebhookDispatcher {
     enum WebhookError {
         static func denied(_ hook: WebhookHook, _ status: MetaV1.Status?) -> StatusError {
             var status = status ?? MetaV1.Status()
-            if status.code < 400 { status.code = status.reason == "Forbidden" ? 403 : 400 }
+            if !(400...999).contains(status.code) { status.code = status.reason == "Forbidden" ? 403 : 400 }
             status.status = "Failure"
             let denied = "admission webhook \"\(hook.name)\" denied the request"
             if !status.message.isEmpty {

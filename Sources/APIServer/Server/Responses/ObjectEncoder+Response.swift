@@ -27,6 +27,8 @@ extension ObjectEncoder {
 extension ServerResponse {
     /// Adds a `Warning` header (RFC 7234 §5.5), which kubectl shows to its user.
     mutating func addWarning(_ text: String) {
+        // No header can carry control characters; Kubernetes drops such a warning, too.
+        guard !text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) else { return }
         let escaped = text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
         self.headers.append("warning", "299 - \"\(escaped)\"")
     }

@@ -101,11 +101,11 @@ struct ResourceStorage: Sendable {
         case delete(Message)
     }
 
-    private func step(_ change: Change, of current: Message, known: StoredValue, isDryRun: Bool) -> Step {
+    private func step(_ change: Change, of current: Message, known: StoredValue, isDryRun: Bool) throws -> Step {
         switch change {
         case .none: return .nothing(.success(.unchanged(current)))
         case .write(let object):
-            let bytes = self.codec.encode(object)
+            let bytes = try self.codec.encode(object)
             if bytes == known.value { return .nothing(.success(.unchanged(current))) }
             return isDryRun ? .nothing(.success(.written(object))) : .put(object, bytes)
         case .delete: return isDryRun ? .nothing(.success(.deleted(current))) : .delete(current)
@@ -127,7 +127,7 @@ struct ResourceStorage: Sendable {
             let current = try self.codec.decode(known)
             let step: Step
             do {
-                step = self.step(try await change(current), of: current, known: known, isDryRun: isDryRun)
+                step = try self.step(try await change(current), of: current, known: known, isDryRun: isDryRun)
             } catch {
                 step = .nothing(.failure(error))
             }

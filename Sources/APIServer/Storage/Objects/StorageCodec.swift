@@ -4,6 +4,9 @@ internal import Wire
 
 /// Turns the objects of one resource into stored bytes and back.
 struct StorageCodec: Sendable {
+    /// Lists, events and reviews wrap an object in a few more levels.
+    private static let depthMax = JSONParser.depthMax - 8
+
     /// The resource in the version that is stored; of custom resources in the version that was asked for.
     let definition: ResourceDefinition
     let keys: ResourceKeys
@@ -34,7 +37,8 @@ struct StorageCodec: Sendable {
     }
 
     /// The bytes to store. The resource version is not stored: it is the revision of the write.
-    func encode(_ object: Message) -> [UInt8] {
+    /// - Throws: for an object that could not be read again.
+    func encode(_ object: Message) throws(StatusError) -> [UInt8] {
         var object = object
         object.objectMeta.resourceVersion = ""
         // Where a webhook converts, it is asked on the way to the store.
@@ -42,7 +46,13 @@ struct StorageCodec: Sendable {
             custom.apiVersion = self.definition.storageVersion
             object = custom.underlying
         }
-        if self.definition.isStoredAsJSON { return MessageJSONEncoder.encode(object) + [UInt8(ascii: "\n")] }
-        return ObjectEnvelope(object).bytes()
+        guard self.definition.isStoredAsJSON else { return ObjectEnvelope(object).bytes() }
+        let json = MessageJSONEncoder.encode(object)
+        guard JSONParser.depth(of: json) <= Self.depthMax else {
+            throw .badRequest(
+                "with its defaults and managedFields the object nests deeper than \(Self.depthMax) levels"
+            )
+        }
+        return json + [UInt8(ascii: "\n")]
     }
 }

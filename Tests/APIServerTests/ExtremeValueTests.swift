@@ -1,0 +1,50 @@
+import KubernetesAPI
+import Testing
+import Transport
+
+/// Small requests at the edges of what can be counted, nested or sent back.
+struct ExtremeValueTests {
+    private static let core = "/api/v1/namespaces/default"
+
+    @Test func theLeastExponentIsRefused() async throws {
+        try await TestServer.run { server in
+            let pod = #"{"metadata":{"name":"a"},"spec":{"overhead":{"cpu":"1e\#(Int.min)"}}}"#
+            let answer = try await server.send("POST", Self.core + "/pods", pod)
+            #expect(answer.status == 400)
+        }
+    }
+
+    @Test func objectsTooDeepToReadAreNotStored() async throws {
+        try await TestServer.run { server in
+            let open = #"{"type":"object","x-kubernetes-preserve-unknown-fields":true}"#
+            try await server.define(CustomDefinition.cronTab(spec: open))
+            try await server.make(CustomDefinition.tabs, CustomDefinition.object("a", spec: "{}"))
+            let doublings = (0..<16).map { step in
+                #"{"op":"copy","from":"/spec","path":"/spec\#(String(repeating: "/a", count: 1 << step))"}"#
+            }
+            let patched = try await server.send(
+                "PATCH",
+                CustomDefinition.tabs + "/a",
+                "[\(doublings.joined(separator: ","))]",
+                headers: ["content-type": "application/json-patch+json"]
+            )
+            #expect(patched["message"] == "the patch nests the object deeper than 256 levels")
+            // It can be parsed as it is sent, but not with its managedFields.
+            let deep = String(repeating: #"{"a":"#, count: 254) + "1" + String(repeating: "}", count: 254)
+            let created = try await server.send("POST", CustomDefinition.tabs, CustomDefinition.object("b", spec: deep))
+            #expect(created.status == 400)
+            #expect(try await server.send("GET", CustomDefinition.tabs)["items"]?.array?.count == 1)
+        }
+    }
+
+    @Test func aLineBreakInAnUnknownFieldSpoilsNoAnswer() async throws {
+        try await TestServer.run { server in
+            let answer = try await server.send(
+                "POST",
+                Self.core + "/configmaps",
+                #"{"metadata":{"name":"a"},"a\nb":1}"#
+            )
+            #expect(answer.status == 201)
+        }
+    }
+}
