@@ -36,10 +36,6 @@ static uint64_t shifted(uint64_t crc, uint32_t lanes) {
 
 __attribute__((target("sse4.2")))
 static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t count) {
-    /* Stored values are seldom in the cache, and lie apart, where the processor does not read ahead by itself. */
-    for (size_t ahead = 64; ahead < count && ahead < 8192; ahead += 64) {
-        __builtin_prefetch(bytes + ahead);
-    }
     uint64_t wide = crc;
     for (; count >= 3 * LANE_BYTES && __builtin_cpu_supports("pclmul"); bytes += 3 * LANE_BYTES, count -= 3 * LANE_BYTES) {
         uint64_t second = 0, third = 0;
@@ -93,6 +89,12 @@ uint32_t martlet_crc32c(uint32_t before, const void *bytes, size_t count) {
     uint32_t crc = ~before;
     crc = has_hardware() ? hardware_crc32c(crc, bytes, count) : portable_crc32c(crc, bytes, count);
     return ~crc;
+}
+
+void martlet_prefetch(const void *bytes, size_t count) {
+    for (size_t ahead = 0; ahead < count && ahead < 8192; ahead += 64) {
+        __builtin_prefetch((const char *)bytes + ahead, 0, 2);
+    }
 }
 
 size_t martlet_leading_zeros(const void *bytes, size_t count) {

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import MVCC
 
 /// The checksum of a stored `RevisionRecord`: 24 bits made of the CRC-32C of its revision and of all else, in the three
@@ -19,6 +20,8 @@ enum RecordChecksum {
     /// first protobuf field.
     static func holds(for record: Span<UInt8>, at revision: Revision) -> Bool {
         guard record.count > RevisionRecord.headerSize else { return false }
+        // Records are seldom in the cache, and lie apart, where the processor does not read ahead by itself.
+        record.withUnsafeBytes { martlet_prefetch($0.baseAddress, $0.count) }
         let stored = record.bigEndian32(at: Self.place.lowerBound - 1) & 0xFF_FFFF
         guard stored != 0 else { return record[RevisionRecord.headerSize] == 0x0A }
         return stored == record.withUnsafeBytes { Self.sum(of: $0, at: revision) }

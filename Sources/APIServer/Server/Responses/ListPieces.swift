@@ -75,13 +75,13 @@ struct ListPieces: ResponsePieces {
         }
         var (reader, areReadable) = (self.reader, true)
         var json = ProtobufJSONEncoder(self.encoder.encoder.definition.schema)
-        let isShown = try await reader.show { [separator = self.frame.separator] value, revision in
+        let isShown = try await reader.show { value, revision in
             guard areReadable, let raw = StoredEnvelope.places(in: value)?.raw else {
                 areReadable = false
                 return
             }
             // The first items were read as values.
-            buffer.writeBytes(separator)
+            buffer.writeInteger(UInt8(ascii: ","))
             let suffix = StoredEnvelope.resourceVersionSuffix(revision)
             let count = json.withText(of: value.extracting(raw), appending: suffix, withTypeMeta: false) {
                 buffer.writeBytes($0)
