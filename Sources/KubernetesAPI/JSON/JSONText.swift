@@ -49,7 +49,7 @@ extension UnsafeBufferPointer<UInt8> {
     /// Every byte is of ASCII and stands for itself in JSON, as nearly all are.
     var isPlain: Bool {
         guard self.count >= 8 else { return self.allSatisfy { $0 < 0x80 && !Self.isSpecial($0) } }
-        guard self.count >= 16 else { return self.plainMarks(at: 0) & self.plainMarks(at: self.count - 8) == Self.tops }
+        guard self.count >= 16 else { return self.isPlainWord(at: 0) && self.isPlainWord(at: self.count - 8) }
         var special = self.specialBytes(at: self.count - 16)
         for block in 0..<self.count / 16 { special .|= self.specialBytes(at: block &* 16) }
         return special == SIMDMask(repeating: false)
@@ -71,7 +71,7 @@ extension UnsafeBufferPointer<UInt8> {
     fileprivate func plainCount(from start: Int) -> Int {
         var index = start
         while index < self.count {
-            while index + 8 <= self.count, self.plainMarks(at: index) == Self.tops { index += 8 }
+            while index + 8 <= self.count, self.isPlainWord(at: index) { index += 8 }
             // Eight that are not all plain, or the last few.
             for _ in 0..<Swift.min(8, self.count - index) {
                 if Self.isSpecial(self[index]) { return index }
@@ -90,15 +90,12 @@ extension UnsafeBufferPointer<UInt8> {
         }
     }
 
-    /// The highest bit of each of eight bytes.
-    private static var tops: UInt64 { 0x8080_8080_8080_8080 }
-
     /// Tests eight bytes together, as parts of one number: of each byte that is plain the highest bit is set.
     @inline(__always)
-    private func plainMarks(at index: Int) -> UInt64 {
+    private func isPlainWord(at index: Int) -> Bool {
         let word = UnsafeRawBufferPointer(self).loadUnaligned(fromByteOffset: index, as: UInt64.self)
         let ones: UInt64 = 0x0101_0101_0101_0101
-        let tops = Self.tops
+        let tops = ones << 7
         func differs(_ word: UInt64, from byte: UInt8) -> UInt64 {
             ((word ^ (ones &* UInt64(byte))) | tops) &- ones
         }
@@ -106,6 +103,6 @@ extension UnsafeBufferPointer<UInt8> {
         let isUnquoted = differs(word, from: UInt8(ascii: "\"")) & differs(word, from: UInt8(ascii: "\\"))
         // "<" and ">" differ in one bit, which is set here.
         let isNoMark = differs(word, from: UInt8(ascii: "&")) & differs(word | (ones &* 2), from: UInt8(ascii: ">"))
-        return isPrinted & isUnquoted & isNoMark & ~word & tops
+        return isPrinted & isUnquoted & isNoMark & ~word & tops == tops
     }
 }

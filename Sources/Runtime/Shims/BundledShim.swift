@@ -7,22 +7,21 @@ internal import Linux
 /// It is unpacked, not run in place: there is one shim a pod, and each would map and relocate all of `martlet`.
 struct BundledShim {
     private static let trailerBytes = 128
+    private static let program = "/proc/self/exe"
 
-    private let program: String
     private let digest: Substring
     private let offset: Int64
     private let sizeBytes: Int
 
-    /// Nil for a program without a shim behind it.
-    init?(in program: String = "/proc/self/exe") {
-        guard let file = try? Descriptor(path: program, .readOnly), let size = try? file.size() else { return nil }
+    /// Nil where this program has no shim behind it.
+    init?() {
+        guard let file = try? Descriptor(path: Self.program, .readOnly), let size = try? file.size() else { return nil }
         let end = size - Int64(Self.trailerBytes)
         guard let trailer = try? file.read(at: end, count: Self.trailerBytes) else { return nil }
         let words = String(decoding: trailer, as: UTF8.self).split(separator: " ")
         guard words.count == 3, words[0] == "martlet-shim", words[1].allSatisfy(\.isHexDigit),
             let sizeBytes = Int(words[2]), sizeBytes > 0, sizeBytes <= end
         else { return nil }
-        self.program = program
         self.digest = words[1]
         self.offset = end - Int64(sizeBytes)
         self.sizeBytes = sizeBytes
@@ -32,7 +31,7 @@ struct BundledShim {
     func install(in directory: String) throws -> String {
         let path = "\(directory)/\(self.digest)/\(RuntimeConfiguration.shimName)"
         guard !Files.exists(path) else { return path }
-        let bytes = try Descriptor(path: self.program, .readOnly).read(at: self.offset, count: self.sizeBytes)
+        let bytes = try Descriptor(path: Self.program, .readOnly).read(at: self.offset, count: self.sizeBytes)
         try Files.removeTree(directory)
         try Files.makeDirectories(Files.parent(path))
         try Files.replace(path, with: bytes, mode: 0o755)
