@@ -5,7 +5,7 @@ internal import Wire
 extension Description {
     mutating func write(_ autoscaler: AutoscalingV2.HorizontalPodAutoscaler) {
         let (spec, status) = (autoscaler.spec, autoscaler.status)
-        self.metadata(autoscaler.metadata)
+        self.head(autoscaler.metadata)
         self.line(0, "CreationTimestamp:", Describing.date(autoscaler.metadata.creationTimestamp))
         self.line(0, "Reference:", "\(spec.scaleTargetRef.kind)/\(spec.scaleTargetRef.name)")
         self.line(0, "Metrics:", "( current / target )")

@@ -4,7 +4,7 @@ internal import Wire
 /// `kubectl describe ingressclass`, `priorityclass`, `storageclass` and `csinode`.
 extension Description {
     mutating func write(_ ingress: NetworkingV1.IngressClass) {
-        self.metadata(ingress.metadata)
+        self.head(ingress.metadata)
         self.line(0, "Controller:", ingress.spec.controller)
         guard let parameters = ingress.spec.parameters else { return }
         self.line(0, "Parameters:")
@@ -45,7 +45,7 @@ extension Description {
     }
 
     mutating func write(_ node: StorageV1.CSINode) {
-        self.metadata(node.metadata)
+        self.head(node.metadata)
         self.line(0, "CreationTimestamp:", Describing.date(node.metadata.creationTimestamp))
         self.line(0, "Spec:")
         if !node.spec.drivers.isEmpty { self.line(1, "Drivers:") }

@@ -11,7 +11,7 @@ struct DaemonSetDescription {
         let nodes = self.set.spec.template.spec.nodeSelector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         out.line(0, "Name:", metadata.name)
         out.line(0, "Selector:", self.set.spec.selector?.selectorText ?? "")
-        out.line(0, "Node-Selector:", nodes.isEmpty ? "<none>" : nodes.joined(separator: ","))
+        out.line(0, "Node-Selector:", Describing.list(nodes))
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
         // These stand in no column.

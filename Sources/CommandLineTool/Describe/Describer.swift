@@ -18,6 +18,7 @@ struct Describer {
         case CoreV1.Secret.schema: return SecretDescription(secret: CoreV1.Secret(underlying: message)).text()
         case CoreV1.Namespace.schema: return try await self.namespace(CoreV1.Namespace(underlying: message))
         default:
+            if let text = Self.policy(message) { return text }
             if let text = AccessDescription.text(of: message) { return text }
             let events = try await self.events(of: object, resource)
             if let text = try await self.workload(message, events) { return text }
@@ -27,14 +28,18 @@ struct Describer {
         }
     }
 
-    /// Describes the kinds that need no other object; nil for the rest.
-    private static func standalone(_ object: Message, _ events: [[String]]) -> String? {
+    /// Describes a limit range, quota or network policy, which are shown without events; nil for other kinds.
+    private static func policy(_ object: Message) -> String? {
         var out = Description()
         if let range = object.as(CoreV1.LimitRange.self) { out.write(range) }
         if let quota = object.as(CoreV1.ResourceQuota.self) { out.write(quota) }
         if let policy = object.as(NetworkingV1.NetworkPolicy.self) { out.write(policy) }
-        // Those are shown without events.
-        guard out.text.isEmpty else { return out.formatted }
+        return out.text.isEmpty ? nil : out.formatted
+    }
+
+    /// Describes the kinds that need no other object; nil for the rest.
+    private static func standalone(_ object: Message, _ events: [[String]]) -> String? {
+        var out = Description()
         if let endpoints = object.as(CoreV1.Endpoints.self) { out.write(endpoints) }
         if let slice = object.as(DiscoveryV1.EndpointSlice.self) { out.write(slice) }
         if let autoscaler = object.as(AutoscalingV2.HorizontalPodAutoscaler.self) { out.write(autoscaler) }

@@ -35,12 +35,4 @@ extension Description {
         }
         self.values("Topology Spread Constraints:", lines, level: level)
     }
-
-    /// Writes the metadata header that starts the descriptions of most kinds.
-    mutating func head(_ metadata: MetaV1.ObjectMeta) {
-        self.line(0, "Name:", metadata.name)
-        self.line(0, "Namespace:", metadata.namespace)
-        self.pairs("Labels:", metadata.labels)
-        self.annotations(metadata.annotations)
-    }
 }

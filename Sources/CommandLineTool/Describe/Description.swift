@@ -12,8 +12,8 @@ struct Description {
         self.text += String(repeating: "  ", count: level) + cells.joined(separator: "\t") + "\n"
     }
 
-    /// Name, namespace, labels and annotations.
-    mutating func metadata(_ metadata: MetaV1.ObjectMeta) {
+    /// Writes the metadata header that starts the descriptions of most kinds.
+    mutating func head(_ metadata: MetaV1.ObjectMeta) {
         self.line(0, "Name:", metadata.name)
         if !metadata.namespace.isEmpty { self.line(0, "Namespace:", metadata.namespace) }
         self.pairs("Labels:", metadata.labels)

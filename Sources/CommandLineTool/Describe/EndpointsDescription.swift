@@ -6,7 +6,7 @@ extension Description {
     private static let portHeader = ["Name", "Port", "Protocol"]
 
     mutating func write(_ endpoints: CoreV1.Endpoints) {
-        self.metadata(endpoints.metadata)
+        self.head(endpoints.metadata)
         self.line(0, "Subsets:")
         for subset in endpoints.subsets {
             self.line(1, "Addresses:", Describing.list(subset.addresses.map(\.ip)))
@@ -18,7 +18,7 @@ extension Description {
     }
 
     mutating func write(_ slice: DiscoveryV1.EndpointSlice) {
-        self.metadata(slice.metadata)
+        self.head(slice.metadata)
         self.line(0, "AddressType:", slice.addressType)
         let rows = slice.ports.map { [Describing.orUnset($0.name), Describing.orUnset($0.port), $0.protocol ?? ""] }
         if rows.isEmpty {

@@ -16,7 +16,7 @@ struct JobDescription {
         out.annotations(metadata.annotations)
         if let owner = Describing.owner(metadata) { out.line(0, "Controlled By:", owner) }
         if let count = spec.parallelism { out.line(0, "Parallelism:", String(count)) }
-        out.line(0, "Completions:", spec.completions.map { String($0) } ?? "<unset>")
+        out.line(0, "Completions:", Describing.orUnset(spec.completions))
         if let mode = spec.completionMode { out.line(0, "Completion Mode:", mode) }
         if let isSuspended = spec.suspend { out.line(0, "Suspend:", String(isSuspended)) }
         if let limit = spec.backoffLimit { out.line(0, "Backoff Limit:", String(limit)) }

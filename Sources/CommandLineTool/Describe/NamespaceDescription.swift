@@ -8,9 +8,7 @@ struct NamespaceDescription {
 
     func text() -> String {
         var out = Description()
-        out.line(0, "Name:", self.namespace.metadata.name)
-        out.pairs("Labels:", self.namespace.metadata.labels)
-        out.annotations(self.namespace.metadata.annotations)
+        out.head(self.namespace.metadata)
         out.line(0, "Status:", self.namespace.status.phase)
         if !self.namespace.status.conditions.isEmpty {
             let rows = self.namespace.status.conditions.map { condition in

@@ -19,7 +19,7 @@ struct NodeDescription {
         let roles = metadata.labels.keys.filter { $0.hasPrefix(Self.rolePrefix) }.map {
             String($0.dropFirst(Self.rolePrefix.count))
         }.sorted()
-        out.line(0, "Roles:", roles.isEmpty ? "<none>" : roles.joined(separator: ","))
+        out.line(0, "Roles:", Describing.list(roles))
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
         out.line(0, "CreationTimestamp:", Describing.date(metadata.creationTimestamp))

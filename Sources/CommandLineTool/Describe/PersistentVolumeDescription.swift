@@ -9,9 +9,7 @@ struct PersistentVolumeDescription {
     func text(_ events: [[String]]) -> String {
         var out = Description()
         let (metadata, spec) = (self.volume.metadata, self.volume.spec)
-        out.line(0, "Name:", metadata.name)
-        out.pairs("Labels:", metadata.labels)
-        out.annotations(metadata.annotations)
+        out.head(metadata)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
         out.line(0, "StorageClass:", spec.storageClassName)
         out.line(0, "Status:", Describing.phase(self.volume.status.phase, metadata: metadata, now: self.now))

@@ -23,7 +23,7 @@ struct ReplicaSetDescription {
     init(_ controller: CoreV1.ReplicationController, pods: PodCounts) {
         self.metadata = controller.metadata
         let labels = controller.spec.selector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
-        self.selector = labels.isEmpty ? "<none>" : labels.joined(separator: ",")
+        self.selector = Describing.list(labels)
         self.replicas = (controller.status.replicas, controller.spec.replicas ?? 1)
         self.template = controller.spec.template ?? CoreV1.PodTemplateSpec()
         self.conditions = controller.status.conditions.map { [$0.type + " ", $0.status, $0.reason] }

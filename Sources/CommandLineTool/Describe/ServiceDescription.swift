@@ -9,13 +9,17 @@ struct ServiceDescription {
         var out = Description()
         let spec = self.service.spec
         out.head(self.service.metadata)
-        out.line(0, "Selector:", Self.joined(spec.selector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }))
+        out.line(
+            0,
+            "Selector:",
+            Describing.list(spec.selector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" })
+        )
         out.line(0, "Type:", spec.type)
         if let policy = spec.ipFamilyPolicy { out.line(0, "IP Family Policy:", policy) }
-        out.line(0, "IP Families:", Self.joined(spec.ipFamilies))
+        out.line(0, "IP Families:", Describing.list(spec.ipFamilies))
         out.line(0, "IP:", spec.clusterIP)
-        out.line(0, "IPs:", Self.joined(spec.clusterIPs))
-        if !spec.externalIPs.isEmpty { out.line(0, "External IPs:", Self.joined(spec.externalIPs)) }
+        out.line(0, "IPs:", Describing.list(spec.clusterIPs))
+        if !spec.externalIPs.isEmpty { out.line(0, "External IPs:", Describing.list(spec.externalIPs)) }
         if !spec.loadBalancerIP.isEmpty { out.line(0, "Desired LoadBalancer IP:", spec.loadBalancerIP) }
         if !spec.externalName.isEmpty { out.line(0, "External Name:", spec.externalName) }
         let balancers = self.service.status.loadBalancer.ingress.map { balancer in
@@ -23,7 +27,7 @@ struct ServiceDescription {
         }
         if !balancers.isEmpty { out.line(0, "LoadBalancer Ingress:", balancers.joined(separator: ", ")) }
         for port in spec.ports {
-            let name = port.name.isEmpty ? "<unset>" : port.name
+            let name = Describing.orUnset(port.name)
             out.line(0, "Port:", name, "\(port.port)/\(port.`protocol`)")
             out.line(0, "TargetPort:", "\(Describing.text(port.targetPort))/\(port.`protocol`)")
             if port.nodePort > 0 { out.line(0, "NodePort:", name, "\(port.nodePort)/\(port.`protocol`)") }
@@ -34,13 +38,9 @@ struct ServiceDescription {
         if let policy = spec.internalTrafficPolicy { out.line(0, "Internal Traffic Policy:", policy) }
         if spec.healthCheckNodePort != 0 { out.line(0, "HealthCheck NodePort:", String(spec.healthCheckNodePort)) }
         if !spec.loadBalancerSourceRanges.isEmpty {
-            out.line(0, "LoadBalancer Source Ranges:", Self.joined(spec.loadBalancerSourceRanges))
+            out.line(0, "LoadBalancer Source Ranges:", Describing.list(spec.loadBalancerSourceRanges))
         }
         out.events(events)
         return out.formatted
-    }
-
-    private static func joined(_ values: [String]) -> String {
-        values.isEmpty ? "<none>" : values.joined(separator: ",")
     }
 }

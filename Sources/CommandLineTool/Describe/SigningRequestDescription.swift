@@ -20,11 +20,7 @@ extension Description {
         if let seconds = signing.spec.expirationSeconds {
             self.line(0, "Requested Duration:", HumanDuration.text(.seconds(seconds)))
         }
-        let types = signing.status.conditions.map(\.type)
-        var states = [["Denied", "Approved"].first { types.contains($0) } ?? "Pending"]
-        if types.contains("Failed") { states.append("Failed") }
-        if !signing.status.certificate.isEmpty { states.append("Issued") }
-        self.line(0, "Status:", Describing.list(states))
+        self.line(0, "Status:", signing.conditionText)
         guard let request = try? CertificateRequest(pem: String(decoding: signing.spec.request, as: UTF8.self)) else {
             return self.line(0, "Subject:", "<unreadable>")
         }

@@ -18,7 +18,7 @@ extension TableRows {
             let duration = request.spec.expirationSeconds.map { HumanDuration.text(.seconds(Int64($0))) }
             return [
                 name, age, .string(CellText.orNone(request.spec.signerName)), .string(request.spec.username),
-                .string(CellText.orNone(duration)), .string(Self.condition(of: request)),
+                .string(CellText.orNone(duration)), .string(request.conditionText),
             ]
         }
         rows.addNameAndCreation(RBACV1.ClusterRole.self)
@@ -40,12 +40,15 @@ extension TableRows {
             name, .string("\(role.kind)/\(role.name)"), age, names("User"), names("Group"), names("ServiceAccount"),
         ]
     }
+}
 
-    private static func condition(of request: CertificatesV1.CertificateSigningRequest) -> String {
-        let types = Set(request.status.conditions.map(\.type))
+extension CertificatesV1.CertificateSigningRequest {
+    /// The state as tables and descriptions show it: "Pending", "Approved,Issued".
+    package var conditionText: String {
+        let types = Set(self.status.conditions.map(\.type))
         var text = types.contains("Denied") ? "Denied" : types.contains("Approved") ? "Approved" : "Pending"
         if types.contains("Failed") { text += ",Failed" }
-        if !request.status.certificate.isEmpty { text += ",Issued" }
+        if !self.status.certificate.isEmpty { text += ",Issued" }
         return text
     }
 }
