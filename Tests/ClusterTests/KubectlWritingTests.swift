@@ -15,6 +15,8 @@ struct KubectlWritingTests {
                 k replace --force -f $D/two.yaml
                 [ "$(k get deploy web -o jsonpath='{.metadata.uid}')" != "$old" ] && echo "another uid"
                 k replace -f $D/web.yaml
+                # kubectl says "no change" only if the controller writes no status between its read and its patch.
+                k rollout status deploy/web --timeout=60s >/dev/null
                 echo "== patch"
                 k patch deploy web --type=merge -p '{"metadata":{"labels":{"a":"b"}}}'
                 k patch deploy web --type=merge -p '{"metadata":{"labels":{"a":"b"}}}'
