@@ -75,7 +75,7 @@ package final class ArchiveReader {
     }
 
     private init(_ name: String, _ input: Input?, open: (OpaquePointer) -> Int32) throws(ArchiveError) {
-        guard let raw = archive_read_new() else { throw ArchiveError("libarchive has no memory") }
+        guard let raw = archive_read_new() else { throw ArchiveError("libarchive is out of memory") }
         self.stage = Stage(raw: raw, input: input)
         self.tar = try TarEntries("archive")
         archive_read_support_filter_gzip(raw)

@@ -7,7 +7,7 @@ final class TarEntries {
 
     /// - Parameter subject: what is read, as errors say it.
     init(_ subject: String) throws(ArchiveError) {
-        guard let raw = archive_read_new() else { throw ArchiveError("libarchive has no memory") }
+        guard let raw = archive_read_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
         self.subject = subject
         archive_read_support_format_tar(raw)

@@ -7,7 +7,7 @@ package final class TarWriter {
     private let sink: Descriptor
 
     package init(_ sink: Descriptor) throws(ArchiveError) {
-        guard let raw = archive_write_new() else { throw ArchiveError("libarchive has no memory") }
+        guard let raw = archive_write_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
         self.sink = sink
         // Long names and large sizes are kept, and names are bytes, whatever the locale.
@@ -21,7 +21,7 @@ package final class TarWriter {
 
     /// Begins an entry; as many bytes of content as it says follow.
     package func begin(_ entry: ArchiveEntry) throws(ArchiveError) {
-        guard let pointer = archive_entry_new() else { throw ArchiveError("libarchive has no memory") }
+        guard let pointer = archive_entry_new() else { throw ArchiveError("libarchive is out of memory") }
         defer { archive_entry_free(pointer) }
         archive_entry_set_pathname(pointer, entry.path)
         let type: UInt32

@@ -108,7 +108,7 @@ package struct ControllerManager: Sendable {
         }
         if let cidr = self.configuration.clusterCIDR {
             guard let pool = CIDRPool(cidr: cidr, partBits: self.configuration.nodeCIDRMaskSize) else {
-                throw ClientError(.invalidConfiguration, "cluster CIDR \"\(cidr)\" cannot be divided between nodes")
+                throw ClientError(.invalidConfiguration, "cluster CIDR \"\(cidr)\" cannot be split into pod CIDRs")
             }
             controllers.append(NodeIPAMController(pool: pool))
         }

@@ -36,7 +36,7 @@ struct AccountPublicKey: Sendable {
 
     /// The keys of a file: public keys, certificates and private keys; what else is in it is passed over.
     static func read(pem text: String) throws(IdentityError) -> [AccountPublicKey] {
-        let operation = "read a key that verifies service accounts' tokens"
+        let operation = "read a service account public key"
         do {
             let keys = try PEMDocument.parseMultiple(pemString: text).compactMap { document in
                 try Self.material(document).map { try AccountPublicKey($0) }

@@ -136,7 +136,7 @@ package struct CertificateAuthority: Sendable {
             throw IdentityError(.invalidKey, "read the certificate authority's key", cause: error)
         }
         guard self.signingKey.publicKey == self.issuer.publicKey else {
-            throw IdentityError(.invalidKey, "read the certificate authority: the key is not the certificate's")
+            throw IdentityError(.invalidKey, "read the certificate authority: the key does not match the certificate")
         }
         self.certificatePEM = certificatePEM
         self.privateKeyPEM = privateKeyPEM

@@ -5,14 +5,14 @@ internal import X509
 /// A reason to reissue a certificate.
 package enum CertificateFlaw: String, Hashable, Sendable {
     case missing = "a file is missing"
-    case unreadable = "a file cannot be read, or the key is another certificate's"
-    case otherNames = "its names are not those of the node as it is now"
-    case otherAuthority = "its authority was replaced"
+    case unreadable = "a file is unreadable, or the key does not match the certificate"
+    case otherNames = "its subject or SANs no longer match the node"
+    case otherAuthority = "its CA was replaced"
     case notYetValid = "it is not valid yet"
     /// A third of its life is left, or less.
-    case endsSoon = "it ends soon"
+    case endsSoon = "it expires soon"
     /// One that is issued now would end earlier.
-    case endsTooLate = "it was made while the clock was ahead"
+    case endsTooLate = "it was issued while the clock was ahead"
 }
 
 extension CertificateAuthority {

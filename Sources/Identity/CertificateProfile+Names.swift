@@ -21,7 +21,7 @@ extension CertificateProfile {
             var names: [GeneralName] = self.dnsNames.map { .dnsName($0) }
             for address in self.ipAddresses {
                 guard let bytes = IPAddress(keepingMapped: address)?.bytes else {
-                    throw IdentityError(.invalidName, "name a certificate's holder: \(address) is not an IP address")
+                    throw IdentityError(.invalidName, "encode a certificate's SANs: \(address) is not an IP address")
                 }
                 names.append(.ipAddress(ASN1OctetString(contentBytes: bytes[...])))
             }

@@ -8,7 +8,7 @@ extension CertificateRequest {
         do {
             return try Certificate.PrivateKey(P256.Signing.PrivateKey()).serializeAsPEM().pemString + "\n"
         } catch {
-            throw IdentityError(.invalidKey, "make a private key", cause: error)
+            throw IdentityError(.invalidKey, "generate a private key", cause: error)
         }
     }
 
@@ -31,7 +31,7 @@ extension CertificateRequest {
         } catch let error as IdentityError {
             throw error
         } catch {
-            throw IdentityError(.invalidKey, "make a signing request for \(profile.commonName)", cause: error)
+            throw IdentityError(.invalidKey, "create a CSR for \(profile.commonName)", cause: error)
         }
     }
 
@@ -46,7 +46,7 @@ extension CertificateRequest {
             for word in words { hash.update(data: Array("|\(word)".utf8)) }
             return HashName.hexadecimal(hash.finalize().prefix(32))
         } catch {
-            throw IdentityError(.invalidKey, "name a signing request for \(profile.commonName)", cause: error)
+            throw IdentityError(.invalidKey, "name a CSR for \(profile.commonName)", cause: error)
         }
     }
 }

@@ -26,7 +26,7 @@ package struct CertificateRequest: Sendable {
         do {
             let request = try CertificateSigningRequest(pemEncoded: pem)
             guard request.publicKey.isValidSignature(request.signature, for: request) else {
-                throw IdentityError(.wrongSignature, "read a signing request: its signature is not its key's")
+                throw IdentityError(.wrongSignature, "read a CSR: invalid signature")
             }
             var commonName = ""
             var organizations: [String] = []
@@ -59,7 +59,7 @@ package struct CertificateRequest: Sendable {
         } catch let error as IdentityError {
             throw error
         } catch {
-            throw IdentityError(.invalidCertificate, "read a signing request", cause: error)
+            throw IdentityError(.invalidCertificate, "read a CSR", cause: error)
         }
     }
 

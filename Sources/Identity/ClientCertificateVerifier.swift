@@ -18,10 +18,10 @@ package struct ClientCertificateVerifier: Sendable {
                 try Certificate(pemDocument: $0)
             }
         } catch {
-            throw IdentityError(.invalidCertificate, "read the authorities of clients", cause: error)
+            throw IdentityError(.invalidCertificate, "read the client CA bundle", cause: error)
         }
         guard !self.authorities.isEmpty else {
-            throw IdentityError(.invalidCertificate, "read the authorities of clients: no certificate")
+            throw IdentityError(.invalidCertificate, "read the client CA bundle: no certificate")
         }
     }
 

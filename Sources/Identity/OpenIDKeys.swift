@@ -14,7 +14,7 @@ package struct OpenIDKeys: Sendable {
         do {
             try await self.keys.add(jwksJSON: json)
         } catch {
-            throw IdentityError(.invalidKey, "read the keys of an identity provider", cause: error)
+            throw IdentityError(.invalidKey, "read an OIDC provider's JWKS", cause: error)
         }
     }
 

@@ -29,7 +29,7 @@ package struct ServiceAccountKey: Sendable {
         do {
             key = try AccountPrivateKey()
         } catch {
-            throw IdentityError(.invalidKey, "make a service account key", cause: error)
+            throw IdentityError(.invalidKey, "generate a service account key", cause: error)
         }
         try await self.init(key, [key.publicKey])
     }
@@ -115,7 +115,7 @@ package struct ServiceAccountKey: Sendable {
             throw IdentityError(.expired, "verify a token: it is not valid yet")
         }
         guard claims.audiences.contains(where: audiences.contains) else {
-            throw IdentityError(.wrongAudience, "verify a token: it is meant for another audience")
+            throw IdentityError(.wrongAudience, "verify a token: audience mismatch")
         }
         return claims
     }

@@ -82,7 +82,7 @@ package final class Kubelet: Sendable {
             do throws(CRIError) {
                 return try await cri.cgroupDriver()
             } catch {
-                self.logger.debug("the runtime's settings are unknown", metadata: [LogKey.error: "\(error)"])
+                self.logger.debug("CRI RuntimeConfig failed", metadata: [LogKey.error: "\(error)"])
                 try await self.clock.sleep(for: .milliseconds(500))
             }
         }
@@ -96,7 +96,7 @@ package final class Kubelet: Sendable {
             do throws(CRIError) {
                 return try await cri.version()
             } catch {
-                self.logger.debug("waiting for the runtime", metadata: [LogKey.error: "\(error)"])
+                self.logger.debug("waiting for the container runtime", metadata: [LogKey.error: "\(error)"])
                 try? await self.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(5))
             }

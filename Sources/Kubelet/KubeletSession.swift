@@ -216,7 +216,7 @@ final class KubeletSession: Sendable {
         )
         group.addPart("plugin registry") { await registry.run() }
         if let drivers = self.tools.csi?.drivers {
-            group.addPart("announcement of CSI drivers") { await drivers.keepAnnounced() }
+            group.addPart("CSINode sync") { await drivers.keepAnnounced() }
         }
         guard let cpus = resources.cpus else { return }
         group.addPart("CPU reconciler") {

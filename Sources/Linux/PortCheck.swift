@@ -29,8 +29,8 @@ package enum PortCheck {
         package var description: String {
             switch self {
             case .taken(let port, let holder): "port \(port) is taken by \(holder?.description ?? "another program")"
-            case .foreignAddress(let host): "\(host) is no address of this machine"
-            case .forRootOnly(let port): "port \(port) is for root only"
+            case .foreignAddress(let host): "\(host) is not an address of this machine"
+            case .forRootOnly(let port): "port \(port) is privileged and needs root"
             case .other(let text): text
             }
         }

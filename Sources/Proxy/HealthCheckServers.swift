@@ -85,7 +85,7 @@ final class HealthCheckServers: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 self.logger.warning(
-                    "health checks of a load balancer are not answered",
+                    "failed to serve healthCheckNodePort",
                     metadata: ["port": "\(port)", "error": "\(error)"]
                 )
                 try? await self.clock.sleep(for: Self.retryDelay)

@@ -52,7 +52,7 @@ package struct ServiceProxy: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
             group.addPart("health checks") { await checks.run() }
-            group.addPart("upkeep of rules") {
+            group.addPart("rule sync") {
                 await informers.waitForSync()
                 try await self.keep(services: services, slices: slices, news: news, nft: nft, checks: checks)
             }
@@ -100,7 +100,7 @@ package struct ServiceProxy: Sendable {
                 let isNews = try await news.take(on: self.clock)
                 let rules = self.rules()
                 let finding = try kernel.look()
-                if finding == .changed { self.logger.warning("somebody changed the proxy's rules: they are put back") }
+                if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
                 if isNews || finding != .whole || kept?.rules != rules {
                     let ports = self.ports(services, slices)
                     try await kernel.put(rules.table(for: ports))
@@ -112,7 +112,7 @@ package struct ServiceProxy: Sendable {
                 await news.wait(atMost: Self.checkInterval, on: self.clock)
             } catch {
                 try Task.checkCancellation()
-                self.logger.error("rules were not applied", metadata: ["error": "\(error)"])
+                self.logger.error("failed to sync nftables rules", metadata: ["error": "\(error)"])
                 try await self.clock.sleep(for: retryDelay)
                 retryDelay = min(retryDelay * 2, Self.retryDelay.last)
                 news.announce()

@@ -26,7 +26,10 @@ struct RuntimeRecovery: Sendable {
         do {
             if self.context.host.hasAppArmor { try await BlockingWork.run { try AppArmorDefault.load() } }
         } catch {
-            self.context.logger.warning("no AppArmor profile for containers", metadata: ["\(LogKey.error)": "\(error)"])
+            self.context.logger.warning(
+                "failed to load default AppArmor profile",
+                metadata: ["\(LogKey.error)": "\(error)"]
+            )
         }
         await self.removeRemains()
         for record in self.records.sandboxes.all where record.isReady && !self.namespaces.isPinned(record) {
@@ -77,7 +80,7 @@ struct RuntimeRecovery: Sendable {
             return state
         }
         guard let state, let shim = try? await self.shims.find(record.sandboxID) else {
-            self.context.logger.debug("container did not survive", metadata: ["container.id": "\(record.id)"])
+            self.context.logger.debug("failed to recover container task", metadata: ["container.id": "\(record.id)"])
             return await self.monitor.lost(record.id)
         }
         if state != .created { self.monitor.watch(record.id, through: shim) }
@@ -95,7 +98,10 @@ struct RuntimeRecovery: Sendable {
                 isFull = false
             } catch {
                 if !isFull {
-                    self.context.logger.error("cannot write records", metadata: ["\(LogKey.error)": "\(error)"])
+                    self.context.logger.error(
+                        "failed to write sandbox and container records",
+                        metadata: ["\(LogKey.error)": "\(error)"]
+                    )
                 }
                 isFull = true
             }
@@ -130,7 +136,7 @@ struct RuntimeRecovery: Sendable {
         do {
             try await BlockingWork.run { _ = try self.images.sweep(layersInUse: self.records.layersInUse) }
         } catch {
-            self.context.logger.warning("cannot clean up images", metadata: ["\(LogKey.error)": "\(error)"])
+            self.context.logger.warning("failed to clean up images", metadata: ["\(LogKey.error)": "\(error)"])
         }
     }
 

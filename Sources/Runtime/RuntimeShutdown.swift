@@ -25,7 +25,7 @@ package enum RuntimeShutdown {
         do {
             try engine.records.catchUp()
         } catch {
-            logger.warning("the containers' exit codes could not be written", metadata: [LogKey.error: "\(error)"])
+            logger.warning("failed to save container exit codes", metadata: [LogKey.error: "\(error)"])
         }
     }
 

@@ -325,7 +325,7 @@ package final class Scheduler: Sendable {
                 try await self.configuration.client.update(claim)
             } catch {
                 self.configuration.logger.debug(
-                    "could not select a claim's node",
+                    "failed to set selected-node on PVC",
                     metadata: ["claim": "\(ObjectKey(claim.metadata))", LogKey.error: "\(error)"]
                 )
             }
@@ -345,7 +345,7 @@ package final class Scheduler: Sendable {
             return true
         } catch {
             self.configuration.logger.warning(
-                "could not make room for a pod",
+                "preemption failed",
                 metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
             )
             return false
@@ -419,7 +419,7 @@ package final class Scheduler: Sendable {
         } catch {
             // The pod has changed or gone meanwhile; if it still waits, the next attempt will say so.
             self.configuration.logger.debug(
-                "could not report an unschedulable pod",
+                "failed to update PodScheduled condition",
                 metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
             )
         }

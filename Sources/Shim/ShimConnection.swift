@@ -81,7 +81,7 @@ final class ShimConnection {
             let request = try TTRPC.Request(protobuf: payload)
             self.handler(request) { [weak self] in self?.answer(header.streamID, $0) }
         } catch {
-            self.answer(header.streamID, .failure(TaskError(.invalidArgument, "request is no ttrpc.Request")))
+            self.answer(header.streamID, .failure(TaskError(.invalidArgument, "request is not a ttrpc.Request")))
         }
     }
 

@@ -25,7 +25,7 @@ struct ShimOptions: Equatable {
             default: break
             }
         } catch {
-            throw TaskError(.invalidArgument, "options are no \(options.typeUrl)")
+            throw TaskError(.invalidArgument, "options are not of type \(options.typeUrl)")
         }
     }
 

@@ -153,7 +153,7 @@ extension TaskService {
     func stats(_ request: ShimTask.StatsRequest) throws(TaskError) -> ShimTask.StatsResponse {
         let container = try self.container(request.id)
         guard let metrics = container.group?.metrics else {
-            throw TaskError(.notFound, "container \(container.id) has no control group")
+            throw TaskError(.notFound, "container \(container.id) has no cgroup")
         }
         return ShimTask.StatsResponse { $0.stats = metrics }
     }

@@ -66,7 +66,7 @@ extension TaskService {
         do throws(WireError) {
             return try Request(protobuf: payload)
         } catch {
-            throw TaskError(.invalidArgument, "payload is no \(Request.schema.name)")
+            throw TaskError(.invalidArgument, "payload is not of type \(Request.schema.name)")
         }
     }
 }

@@ -56,7 +56,7 @@ struct AdmissionConfigurationTests {
                 embedded + "kind: PodSecurityConfiguration, defaults: {audit-version: v2}}}",
                 #"defaults.audit-version: Invalid value: "v2": must be "latest" or "v1.x""#
             ),
-            (embedded + "kind: Pod}}", "the file is no PodSecurityConfiguration of "),
+            (embedded + "kind: Pod}}", "the file is not of kind PodSecurityConfiguration in "),
             (
                 "{name: AlwaysPullImages}",
                 #"plugins[0].name: admission plugin "AlwaysPullImages" takes no configuration"#

@@ -90,7 +90,7 @@ struct AuthorizationConfigurationTests {
                 Self.file("Deny").replacing("type: RBAC", with: "type: ABC"),
                 #"authorizers[1].type: Unsupported value: "#
             ),
-            ("kind: Pod\n", "the file is no AuthorizationConfiguration of "),
+            ("kind: Pod\n", "the file is not of kind AuthorizationConfiguration in "),
         ] {
             let error = #expect(throws: ConfigurationError.self) {
                 try AuthorizationConfiguration(yaml: yaml) { _ in "" }

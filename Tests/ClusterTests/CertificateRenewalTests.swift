@@ -28,7 +28,8 @@ struct CertificateRenewalTests {
             echo "== watch"; until_true grep -qx 3 $D/watch; grep . $D/watch
             lines=$(wc -l <$D/stream); goes_on() { [ $(wc -l <$D/stream) -gt $lines ]; }
             echo "== stream"; until_true goes_on && sort -u $D/stream
-            echo "== log"; grep -iE "unauthorized|forbidden|certificate not" $D/state/martlet.log
+            echo "== log"
+            grep -iE "unauthorized|forbidden|failed to (reload|save|rotate serving) certificate" $D/state/martlet.log
             echo "== renewed"; grep -c "apiserver.crt.*certificate renewed" $D/state/martlet.log
             """
         )

@@ -167,11 +167,11 @@ struct ClusterIdentityTests {
             guard foreign == .intermediate else { return }
             // Who else but the company could renew it?
             let notices = identity.tend(now: now)
-            #expect(notices.count == 1 && notices[0].hasSuffix("have it renewed by the authority above it"))
+            #expect(notices.count == 1 && notices[0].hasSuffix("have it renewed by its issuer"))
             await #expect(throws: BootstrapError.self) { try await files.start(now + Self.day * 301) }
             try Self.shell("openssl x509 -in ca.crt -out own.crt; mv own.crt ca.crt", in: files.pki)
             let error = await #expect(throws: BootstrapError.self) { try await files.start(now) }
-            #expect(error?.message.contains("add the certificate of that one at the file's end") == true)
+            #expect(error?.message.contains("append its issuer's certificate to the file") == true)
         }
     }
 
@@ -265,7 +265,7 @@ struct ClusterIdentityTests {
             #expect(identity.tend(now: Self.start + Self.day * 9 * 364).isEmpty)
             let notices = identity.tend(now: Self.start + Self.day * (9 * 365 + 1))
             #expect(notices.count == 3)
-            #expect(notices.first == "\(files.pki)/ca.crt ends on 2037-01-12T08:00:00Z: the next start renews it")
+            #expect(notices.first == "\(files.pki)/ca.crt expires on 2037-01-12T08:00:00Z: the next start renews it")
             let next = try await files.start(Self.start + Self.day * (9 * 365 + 1))
             #expect(next.authority.privateKeyPEM == identity.authority.privateKeyPEM)
             #expect(next.tend(now: Self.start + Self.day * (9 * 365 + 2)).isEmpty)

@@ -80,7 +80,7 @@ struct KubeletServerTests {
             container_network_receive_bytes_total container_network_receive_errors_total \
             container_network_transmit_bytes_total container_network_transmit_errors_total machine_cpu_cores \
             machine_memory_bytes\u{20}
-            # HELP prober_probe_total Probes of containers by how they ended.
+            # HELP prober_probe_total Container probes, by result.
             # TYPE prober_probe_total counter
             prober_probe_total{container="c",namespace="default",pod="probed",UID,probe_type="Liveness",\
             result="successful"}

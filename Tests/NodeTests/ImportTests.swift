@@ -186,7 +186,7 @@ private struct TarPart {
             let error = await #expect(throws: RuntimeError.self) {
                 _ = try await scene.store.importImages(from: scene.outside)
             }
-            #expect(error?.message.contains("unpacks to") == true)
+            #expect(error?.message.contains("has the diff ID") == true)
             try Self.expectEmpty(scene.store)
         }
     }

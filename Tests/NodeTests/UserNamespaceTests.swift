@@ -98,7 +98,7 @@ import Wire
     @Test func whatCannotBeIsRefused() async throws {
         try await RuntimeFixture.run { runtime in
             let cases: [(String, (inout CRI.NamespaceOption) -> Void)] = [
-                ("the user namespace maps no user 0 and group 0", { $0.usernsOptions.gids = [] }),
+                ("the user namespace must map UID 0 and GID 0", { $0.usernsOptions.gids = [] }),
                 (
                     "a pod with a user namespace needs network, IPC and PID namespaces of its own",
                     { $0.network = .node }

@@ -93,7 +93,7 @@ import Transport
     @Test func givesUpOnAHostThatStalls() async throws {
         let blob = Blob(bytes: Array(repeating: 1, count: 1_000), bytesEach: 100, knowsRanges: false, stalls: true)
         let error = await #expect(throws: RuntimeError.self) { try await self.download(blob) }
-        #expect(error?.message.hasSuffix("nothing came for 0.1 seconds") == true)
+        #expect(error?.message.hasSuffix("no download progress for 0.1 seconds") == true)
     }
 
     @Test func moreOrLessThanWasAnnouncedIsRefused() async throws {

@@ -83,8 +83,8 @@ import Transport
         )
         #expect(
             try await self.message(Answer(), tls: tls, callsSecurely: true) == """
-                HOST/app:v1: the certificate of HOST is not trusted (unknown authority, lapsed, or for another name); \
-                name its authority in /etc/martlet/certs.d/HOST/hosts.toml: ca = "FILE.pem"
+                HOST/app:v1: the certificate of HOST is not trusted (unknown authority, expired, or for another name); \
+                set its CA in /etc/martlet/certs.d/HOST/hosts.toml: ca = "FILE.pem"
                 """
         )
     }
@@ -121,7 +121,7 @@ import Transport
         let index = #"{"schemaVersion":2,"manifests":[\#(variants.joined(separator: ","))]}"#
         #expect(
             try await self.message(Answer(body: index))
-                == "HOST/app:v1: not found for \(ImagePlatform.current); there is: linux/s390x"
+                == "HOST/app:v1: not found for \(ImagePlatform.current); available platforms: linux/s390x"
         )
     }
 

@@ -33,7 +33,7 @@ import Wire
         let error = #expect(throws: RuntimeError.self) {
             try CapabilityNames.sets(named, isPrivileged: false, known: known)
         }
-        #expect(error?.message == "capability SYS_RAWIO cannot be had on this host")
+        #expect(error?.message == "capability SYS_RAWIO is not available on this host")
         #expect(CapabilityNames.held(status: "").count == CapabilityNames.all.count)
     }
 

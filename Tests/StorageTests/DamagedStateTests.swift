@@ -108,7 +108,7 @@ import Testing
             let refusal = #expect(throws: MVCCError.self) { _ = try state.view().value(of: key) }
             #expect(refusal?.code == .damaged)
             let name = String(decoding: key, as: UTF8.self)
-            let said = "the value of \"\(name)\" is damaged: write it anew, or delete the key"
+            let said = "the value of \"\(name)\" is damaged: overwrite or delete the key"
             #expect(refusal?.message == "\(state.path): \(said)")
             #expect(try state.view().value(of: values[4].key) == values[4])
             #expect(state.isDamaged())

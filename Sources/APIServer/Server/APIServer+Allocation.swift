@@ -8,7 +8,7 @@ extension APIServer {
         _ store: any KeyValueStore
     ) throws -> ServiceAllocation {
         guard let addresses = ClusterIPRange(configuration.serviceCIDR) else {
-            throw StatusError.internalError("\(configuration.serviceCIDR) is no range of IPv4 addresses")
+            throw StatusError.internalError("\(configuration.serviceCIDR) is not an IPv4 CIDR")
         }
         let random: @Sendable () -> UInt64 = {
             var generator = SystemRandomNumberGenerator()

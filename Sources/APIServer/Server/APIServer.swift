@@ -223,7 +223,7 @@ package final class APIServer: Sendable {
                 await Compactor(store: self.service.store, clock: self.service.clock, logger: self.logger).run()
             }
             if let definitions = self.definitions { group.addPart("custom resources") { await definitions.run() } }
-            if let index = self.service.stored.podsByNode { group.addPart("index of pods") { await index.run() } }
+            if let index = self.service.stored.podsByNode { group.addPart("pod index") { await index.run() } }
             if let encryption = self.encryption {
                 group.addPart("encryption at rest") { await encryption.run(self.baseStore) }
             }
@@ -249,12 +249,12 @@ package final class APIServer: Sendable {
             if let aggregator = self.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await self.aggregator?.waitUntilFilled()
             self.gate.open()
-            group.addPart("upkeep of default objects") {
+            group.addPart("bootstrap controller") {
                 // What these say of themselves holds up no start. If it fails, it is made up for in a moment.
                 try? await FlowObjects(service: self.service).keep()
                 await bootstrap.keep(self.keptSteps, logger: self.logger)
             }
-            group.addPart("upkeep of service numbers") {
+            group.addPart("ClusterIP and NodePort repair") {
                 await self.allocation.keepRepaired(from: self.service.stored, logger: self.logger)
             }
             group.addTask { try await self.serveUntilShutdown() }
@@ -334,7 +334,7 @@ extension APIServer {
         guard let address = self.configuration.advertiseAddress else { return nil }
         guard IPAddress(address)?.isGlobalUnicast == true else {
             self.logger.error(
-                "service kubernetes is not announced: no pod can reach the address that --advertise-address names",
+                "kubernetes Service has no endpoints: --advertise-address is unreachable from pods",
                 metadata: ["address": "\(address)"]
             )
             return nil

@@ -43,14 +43,14 @@ struct ReloadedFiles: Sendable {
         writer.add(
             prefix + "reloads_total",
             .counter,
-            "Automatic reloads of the file, by how they ended.",
+            "Automatic reloads of the file, by status.",
             counts.map { (labels($0.0), $0.1) }
         )
         let times = [("success", tally.lastSuccess), ("failure", tally.lastFailure)]
         writer.add(
             prefix + "reload_last_timestamp_seconds",
             .gauge,
-            "When the file was last reloaded, since 1970, by how that ended.",
+            "Time of the last reload, in Unix seconds, by status.",
             times.compactMap { status, time in time.map { (labels(status), Double($0.nanosecondsSinceEpoch) / 1e9) } }
         )
     }

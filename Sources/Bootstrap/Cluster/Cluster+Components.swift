@@ -121,7 +121,7 @@ extension Cluster {
 
     private func runDNS() async throws {
         guard let domain = DNSName(self.options.domain) else {
-            throw BootstrapError(.badOption, "\(self.options.domain) is no domain name")
+            throw BootstrapError(.badOption, "\(self.options.domain) is not a domain name")
         }
         var configuration = DNSConfiguration(
             address: self.options.nodeAddress,

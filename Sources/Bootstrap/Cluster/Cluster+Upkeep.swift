@@ -44,7 +44,7 @@ extension Cluster {
             try await body()
         } catch {
             guard !Task.isCancelled else { return }
-            self.logger.warning("could not restore what the cluster needs", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to reconcile cluster defaults", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

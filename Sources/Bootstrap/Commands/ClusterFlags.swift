@@ -59,22 +59,25 @@ struct ClusterFlags: ParsableArguments {
     /// The flags as one value, checked.
     func options() throws -> ClusterOptions {
         guard let podRange = CIDR(ipv4Network: self.podCIDR), podRange.prefixLength <= 29 else {
-            throw BootstrapError(.badOption, "--pod-cidr \(self.podCIDR) is no range of at least 8 IPv4 addresses")
+            throw BootstrapError(.badOption, "--pod-cidr \(self.podCIDR) is not a CIDR of at least 8 IPv4 addresses")
         }
         guard let serviceRange = CIDR(ipv4Network: self.serviceCIDR), serviceRange.prefixLength <= 28 else {
-            throw BootstrapError(.badOption, "--service-cidr \(self.serviceCIDR) is no range of at least 16 addresses")
+            throw BootstrapError(
+                .badOption,
+                "--service-cidr \(self.serviceCIDR) is not a CIDR of at least 16 addresses"
+            )
         }
         let address = self.nodeIP ?? NodeAddress.detect()
         guard IPAddress(keepingMapped: address)?.isIPv4 == true else {
-            throw BootstrapError(.badOption, "--node-ip \(address) is no IPv4 address")
+            throw BootstrapError(.badOption, "--node-ip \(address) is not an IPv4 address")
         }
         let isReachable = NodeAddress.isReachable(address)
         guard isReachable || self.nodeIP == nil else {
-            throw BootstrapError(.badOption, "--node-ip \(address) is an address that no pod can reach")
+            throw BootstrapError(.badOption, "--node-ip \(address) is unreachable from pods")
         }
         let paths = [self.dataDir, self.stateDir, self.kubeconfig, self.registryConfigPath]
         for path in paths where !path.hasPrefix("/") || path == "/" {
-            throw BootstrapError(.badOption, "\(path) is no absolute path")
+            throw BootstrapError(.badOption, "\(path) is not an absolute path")
         }
         guard self.dataDir != self.stateDir else {
             throw BootstrapError(.badOption, "--data-dir and --state-dir are both \(self.dataDir)")
@@ -95,7 +98,7 @@ struct ClusterFlags: ParsableArguments {
             ("--secure-port", self.securePort), ("--store-port", self.storePort),
             ("--kubelet-port", self.kubeletPort), ("--dns-port", self.dnsPort),
         ] where !(1...65_535).contains(port) {
-            throw BootstrapError(.badOption, "\(flag) \(port) is no port")
+            throw BootstrapError(.badOption, "\(flag) \(port) is not a valid port")
         }
         options.securePort = self.securePort
         options.storePort = self.storePort

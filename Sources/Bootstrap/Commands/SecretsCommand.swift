@@ -34,7 +34,7 @@ struct SecretsCommand: AsyncParsableCommand {
         func run() async throws {
             let path = ClusterLayout(try self.cluster.options()).encryption
             for name in try EncryptionKeys.rotate(path) {
-                Console().line("\(path) has a new first key \(name); older keys still read what they wrote")
+                Console().line("\(path) has a new primary key \(name); older keys remain for decryption")
             }
         }
     }

@@ -33,7 +33,7 @@ struct OwnedDirectory: Sendable {
     func content() throws -> Content {
         guard let kind = Files.kind(of: self.path) else { return .nothing }
         guard kind == .directory || kind == .link else {
-            throw BootstrapError(.badOption, "\(self.flag) \(self.path) is no directory")
+            throw BootstrapError(.badOption, "\(self.flag) \(self.path) is not a directory")
         }
         let names = try Files.names(in: self.path).filter { $0 != TreeRemoval.lostAndFound }
         if let marker = DirectoryMarker.read(in: self.path) {
@@ -108,7 +108,7 @@ extension OwnedDirectory {
             flag: "--state-dir",
             path: options.stateDirectory,
             mode: 0o711,
-            summary: "what its pods and its process need while they run",
+            summary: "the runtime state of its pods and its process",
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci",

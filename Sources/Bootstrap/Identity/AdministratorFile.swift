@@ -13,7 +13,7 @@ struct AdministratorFile: Sendable {
         guard let file = try? Kubeconfig(yaml: text) else {
             throw BootstrapError(
                 .badOption,
-                "--kubeconfig \(self.path) is no kubeconfig: move it away, or name another file"
+                "--kubeconfig \(self.path) is not a kubeconfig: move it away, or name another file"
             )
         }
         let others = Set(file.clusters.keys).subtracting([Self.clusterName]).sorted()

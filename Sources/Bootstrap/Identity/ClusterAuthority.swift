@@ -40,7 +40,7 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
                 try CertificateAuthority(commonName: self.commonName, privateKeyPEM: key, from: Self.epoch, to: end)
             }
             if key != nil {
-                logger.warning("certificate authority made anew from its key", metadata: [LogKey.path: "\(path).crt"])
+                logger.warning("CA certificate regenerated from its key", metadata: [LogKey.path: "\(path).crt"])
             }
             return try Self.save(made, path)
         }
@@ -53,17 +53,17 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         guard found.hasRoot else {
             throw BootstrapError(
                 .file,
-                "\(path).crt was issued by another authority: add the certificate of that one at the file's end"
+                "\(path).crt is an intermediate CA: append its issuer's certificate to the file"
             )
         }
         guard now < found.notBefore || found.notAfter - now < Self.renewal else { return found }
         guard !found.isIntermediate else {
             if found.notBefore <= now, now <= found.notAfter { return found }
             let times = "from \(Self.text(found.notBefore)) to \(Self.text(found.notAfter))"
-            throw BootstrapError(.file, "\(path).crt is valid \(times): have it renewed by the authority above it")
+            throw BootstrapError(.file, "\(path).crt is valid \(times): have it renewed by its issuer")
         }
         logger.warning(
-            "certificate authority renewed: who keeps its old certificate elsewhere needs the new one by then",
+            "CA certificate renewed: update its copies elsewhere before the old one expires",
             metadata: [LogKey.path: "\(path).crt", "certificate.notAfter": "\(Self.text(found.notAfter))"]
         )
         return try Self.save(try found.renewed(from: Self.epoch, to: max(found.notAfter, end)), path)
@@ -76,14 +76,14 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         let saved = (certificate: try KeyFile.read("\(path).crt"), key: try KeyFile.read("\(path).key"))
         if saved.certificate == nil || saved.key == nil {
             _ = try Self.save(authority, path)
-            logger.warning("certificate authority written back", metadata: [LogKey.path: "\(path).crt"])
+            logger.warning("CA restored on disk", metadata: [LogKey.path: "\(path).crt"])
         } else if saved != (authority.certificatePEM, authority.privateKeyPEM) {
-            return "\(path).crt was replaced: the new authority counts from the next start on"
+            return "\(path).crt was replaced: the new CA takes effect at the next start"
         }
         guard authority.notAfter - now < Self.renewal else { return nil }
         let remedy =
-            authority.isIntermediate ? "have it renewed by the authority above it" : "the next start renews it"
-        return "\(path).crt ends on \(Self.text(authority.notAfter)): \(remedy)"
+            authority.isIntermediate ? "have it renewed by its issuer" : "the next start renews it"
+        return "\(path).crt expires on \(Self.text(authority.notAfter)): \(remedy)"
     }
 
     /// Says of files that hold no authority how to mend them.
@@ -99,7 +99,7 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
     }
 
     private static func remedy(_ path: String) -> String {
-        "Restore it from a backup, or delete \(path).crt and \(path).key: then a new authority is made, "
+        "Restore it from a backup, or delete \(path).crt and \(path).key: then a new CA is generated, "
             + "and kubeconfigs and nodes elsewhere need new certificates"
     }
 

@@ -56,12 +56,12 @@ extension ClusterIdentity {
             try pair.write(certificatePath: "\(path).crt", keyPath: "\(path).key")
             guard let flaw, saved != nil || inUse != nil else { return pair }
             self.logger.notice(
-                kept == nil ? "certificate renewed" : "certificate written back",
+                kept == nil ? "certificate renewed" : "certificate restored on disk",
                 metadata: [LogKey.path: "\(path).crt", "reason": "\(flaw.rawValue)"]
             )
         } catch {
             // It is used all the same, and written once there is room.
-            self.logger.error("certificate not saved", metadata: [LogKey.error: "\(error)"])
+            self.logger.error("failed to save certificate", metadata: [LogKey.error: "\(error)"])
         }
         return pair
     }

@@ -16,7 +16,7 @@ enum EncryptionKeys {
                 "\(path) is missing, and with it the key \(sealed.by), without which \(sealed.key) and other "
                     + "secrets in the store cannot be read: put the file back from a backup. If there is none, "
                     + "`martlet secrets init --data-dir \(Files.parent(Files.parent(path)))` makes new keys; "
-                    + "what lies under the old ones can then only be deleted"
+                    + "secrets encrypted with the old ones can then only be deleted"
             )
         }
         try Self.make(path)
@@ -25,7 +25,7 @@ enum EncryptionKeys {
     /// Makes a file with a new key where there is none.
     static func make(_ path: String) throws {
         guard try KeyFile.read(path) == nil else {
-            throw BootstrapError(.badOption, "\(path) is there: `martlet secrets rotate` puts a new key into it")
+            throw BootstrapError(.badOption, "\(path) already exists: `martlet secrets rotate` adds a new key to it")
         }
         try KeyFile.write(EncryptionFile.initial(secret: Self.secret()), to: path, mode: 0o600)
     }

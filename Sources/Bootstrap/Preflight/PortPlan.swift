@@ -38,7 +38,7 @@ struct PortPlan {
             switch found {
             case nil, .foreignAddress(self.gateway)?: break
             case .taken?: problems.append("\(found?.description ?? ""): end it, or choose another with \(port.flag)")
-            case .foreignAddress(let host)?: problems.append("--node-ip: \(host) is no address of this machine")
+            case .foreignAddress(let host)?: problems.append("--node-ip: \(host) is not an address of this machine")
             case let other?: problems.append("\(port.flag): \(other)")
             }
         }

@@ -20,7 +20,7 @@ struct Preflight {
         if let problem = try StoreRoom(path: layout.store).problem() { problems.append(problem) }
         guard !problems.isEmpty else { return }
         let lines = problems.map { "\n  - \($0)" }.joined()
-        throw BootstrapError(.notReady, "nothing was started, for this machine is not ready for a cluster:\(lines)")
+        throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
     }
 
     private static func filterProblems() async -> [String] {
@@ -46,12 +46,12 @@ struct Preflight {
     private static func kernelProblems(_ mounts: MountTable) -> [String] {
         var problems = KernelSettings.fixed()
         if !mounts.entries.contains(where: { $0.type == "cgroup" || $0.type == "cgroup2" }) {
-            problems.append("no control groups are mounted at /sys/fs/cgroup")
+            problems.append("no cgroups are mounted at /sys/fs/cgroup")
         }
         if !CurrentProcess.mayMount {
-            problems.append("mounting is not permitted: in a container, a cluster needs one that is privileged")
+            problems.append("mounting is not permitted: a cluster in a container needs a privileged container")
         } else if !Self.hasOverlays {
-            problems.append("the kernel has no overlayfs, by which containers stand on their images")
+            problems.append("the kernel has no overlayfs, which container root filesystems need")
         }
         return problems
     }

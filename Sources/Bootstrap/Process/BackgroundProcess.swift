@@ -22,7 +22,7 @@ struct BackgroundProcess {
             var status: Int32 = 0
             if waitpid(child, &status, WNOHANG) == child {
                 for line in follower.newLines() { self.console.line(line) }
-                throw BootstrapError(.process, "the cluster ended while starting; its log is \(self.layout.logFile)")
+                throw BootstrapError(.process, "the cluster exited during startup; its log is \(self.layout.logFile)")
             }
             guard ContinuousClock.now < deadline else {
                 throw BootstrapError(

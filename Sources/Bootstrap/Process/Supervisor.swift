@@ -34,7 +34,7 @@ final class Supervisor: Sendable {
             let pause = self.change(name) { $0.ended(cause, now: .now) }
             if self.isStarting { throw cause }
             logger.error(
-                "component ended, and starts anew",
+                "component exited, restarting",
                 metadata: [LogKey.component: "\(name)", LogKey.error: "\(cause)", LogKey.duration: "\(pause)"]
             )
             try await ContinuousClock().sleep(for: pause)

@@ -67,7 +67,7 @@ struct ResetPlan: Sendable {
         var lines: [String] = []
         if let process { lines.append("the cluster's process (\(process)), with all pods") }
         for part in self.parts { lines.append("\(part.directory.path): \(part.directory.summary)") }
-        if let kubeconfig { lines.append("\(kubeconfig): the administrator's access") }
+        if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
         return lines
     }
 }

@@ -81,7 +81,7 @@ final class TreeSender: Sendable {
         while rest > 0 {
             guard !self.isUnwanted.withLock({ $0 }) else { throw CancellationError() }
             let count = try file.read(into: buffer)
-            guard count > 0 else { throw CommandError("\(path): file has become shorter while it was read") }
+            guard count > 0 else { throw CommandError("\(path): file was truncated while it was read") }
             let wanted = min(Int64(count), rest)
             try writer.write(UnsafeRawBufferPointer(rebasing: buffer[..<Int(wanted)]))
             rest -= wanted

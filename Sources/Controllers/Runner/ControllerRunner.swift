@@ -94,7 +94,10 @@ final class ControllerRunner<C: Controller>: Sendable {
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
             if !Task.isCancelled {
-                self.logger.debug("will try again", metadata: [LogKey.name: "\(key)", LogKey.error: "\(error)"])
+                self.logger.debug(
+                    "reconcile failed, requeuing",
+                    metadata: [LogKey.name: "\(key)", LogKey.error: "\(error)"]
+                )
             }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }

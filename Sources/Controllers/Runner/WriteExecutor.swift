@@ -76,7 +76,7 @@ struct WriteExecutor: Sendable {
             subresource: "scale"
         )
         guard scale.schema == AutoscalingV1.Scale.schema else {
-            throw ClientError(.unknownResource, "\(resource.groupResource) has no scale")
+            throw ClientError(.unknownResource, "\(resource.groupResource) has no scale subresource")
         }
         return AutoscalingV1.Scale(underlying: scale)
     }
@@ -153,7 +153,7 @@ struct WriteExecutor: Sendable {
         )
         let answer = try await self.client.create(review.underlying, in: resource, namespace: nil)
         guard AuthorizationV1.SubjectAccessReview(underlying: answer).status.allowed else {
-            throw NotYet(description: "\(question.user) may not")
+            throw NotYet(description: "SubjectAccessReview denied for \(question.user)")
         }
     }
 

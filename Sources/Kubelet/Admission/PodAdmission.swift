@@ -26,7 +26,7 @@ struct PodAdmission: Sendable {
             return NodeFit(node: node, others: others).refusal(of: pod)
         } catch {
             // A static pod may be the API server itself.
-            self.context.logger.debug("cannot see the node's object", metadata: [LogKey.error: "\(error)"])
+            self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
             return nil
         }
     }

@@ -54,7 +54,7 @@ final class CSIDrivers: Sendable {
             await client.shutdown()
             throw error
         }
-        self.logger.info("a CSI driver has come", metadata: ["driver": "\(name)"])
+        self.logger.info("CSI driver registered", metadata: ["driver": "\(name)"])
     }
 
     private static let announcementInterval = Duration.seconds(60)
@@ -70,7 +70,7 @@ final class CSIDrivers: Sendable {
                     // It may have gone meanwhile.
                     if !self.has(driver.name) { try await self.announce(driver.name, nil) }
                 } catch {
-                    self.logger.debug("could not tell of a CSI driver", metadata: [LogKey.error: "\(error)"])
+                    self.logger.debug("failed to add driver to CSINode", metadata: [LogKey.error: "\(error)"])
                 }
             }
         }
@@ -82,9 +82,9 @@ final class CSIDrivers: Sendable {
         do {
             try await self.announce(name, nil)
         } catch {
-            self.logger.warning("could not strike out a CSI driver", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to remove driver from CSINode", metadata: [LogKey.error: "\(error)"])
         }
-        self.logger.info("a CSI driver has gone", metadata: ["driver": "\(name)"])
+        self.logger.info("CSI driver deregistered", metadata: ["driver": "\(name)"])
     }
 
     private func has(_ name: String) -> Bool { self.drivers.withLock { $0[name] != nil } }

@@ -66,13 +66,13 @@ final class CertificateManager: Sendable {
                 try await self.rotate()
                 deadline = self.deadline()
                 guard self.isKnown(at: self.clock.now()) else {
-                    throw OperationError("it is not valid now: the clocks of node and control plane differ")
+                    throw OperationError("the certificate is not valid now: clock skew between node and control plane")
                 }
                 pause = Self.pause.first
             } catch {
                 guard !Task.isCancelled else { return }
                 self.logger.warning(
-                    "could not get a certificate",
+                    "certificate request failed",
                     metadata: ["signer": "\(self.plan.signer.rawValue)", LogKey.error: "\(error)"]
                 )
                 try? await self.clock.sleep(for: pause)
@@ -94,7 +94,7 @@ final class CertificateManager: Sendable {
         try self.plan.store.put(pair, now: self.clock.now())
         self.pair.withLock { $0 = pair }
         try self.didChange(pair)
-        self.logger.info("got a certificate", metadata: ["signer": "\(self.plan.signer.rawValue)"])
+        self.logger.info("certificate issued", metadata: ["signer": "\(self.plan.signer.rawValue)"])
     }
 
     /// True if the certificate, if there is one, is valid: neither expired nor issued by a clock that was ahead.

@@ -43,7 +43,7 @@ struct CredentialBootstrap: Sendable {
         try self.ownKubeconfig().write(to: path)
         try Files.remove(keyPath)
         await self.requester.client.transport.shutdown()
-        self.logger.info("got the node's credentials", metadata: [LogKey.path: "\(path)"])
+        self.logger.info("TLS bootstrap succeeded", metadata: [LogKey.path: "\(path)"])
     }
 
     private func certificate(for key: String) async throws -> String {
@@ -59,7 +59,7 @@ struct CredentialBootstrap: Sendable {
                 )
             } catch {
                 try Task.checkCancellation()
-                self.logger.warning("could not get the node's credentials", metadata: [LogKey.error: "\(error)"])
+                self.logger.warning("TLS bootstrap failed", metadata: [LogKey.error: "\(error)"])
                 try await self.requester.clock.sleep(for: pause)
                 pause = min(pause * 2, .seconds(30))
             }

@@ -34,7 +34,7 @@ struct CgroupFileWriter: CgroupWriter {
     }
 
     func remove(_ group: CgroupName) async throws {
-        precondition(!group.words.isEmpty, "the top is not removed")
+        precondition(!group.words.isEmpty, "the root cgroup is never removed")
         for _ in 1..<Self.removalsMax {
             do {
                 return try await FileThreads.run { try self.removeOnce(group) }

@@ -131,7 +131,7 @@ final class PodCgroups: Sendable {
             try await self.writer.remove(group)
         } catch {
             self.logger.warning(
-                "could not remove a pod's control group",
+                "failed to remove pod cgroup",
                 metadata: [LogKey.path: "\(group.path(self.configuration.cgroupDriver))", LogKey.error: "\(error)"]
             )
         }
@@ -154,7 +154,7 @@ final class PodCgroups: Sendable {
         do {
             try await self.weigh()
         } catch {
-            self.logger.warning("could not weigh burstable pods", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to update Burstable QoS cgroup", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

@@ -116,7 +116,7 @@ final class APICluster: PodCluster {
             request
         )
         guard message.schema == AuthenticationV1.TokenRequest.schema else {
-            throw OperationError("the answer to a token request is a \(message.schema.name)")
+            throw OperationError("unexpected response to a TokenRequest: \(message.schema.name)")
         }
         let answer = AuthenticationV1.TokenRequest(underlying: message)
         // How long it lives, for when it ends is told by another machine's clock.

@@ -22,7 +22,7 @@ struct NoCluster: PodCluster {
         for pod: CoreV1.Pod,
         _ projection: CoreV1.ServiceAccountTokenProjection
     ) async throws -> (text: String, renewAfter: Duration, expiration: MetaV1.Time) {
-        throw OperationError("no API server to give out tokens")
+        throw OperationError("no API server to issue service account tokens")
     }
 
     func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer { .vanished }

@@ -31,7 +31,7 @@ struct ContainerCollector: Sendable {
                 try await self.remove(sandbox, ofPod: uid, containers)
             }
         } catch {
-            self.context.logger.warning("could not remove what pods have left", metadata: [LogKey.error: "\(error)"])
+            self.context.logger.warning("container garbage collection failed", metadata: [LogKey.error: "\(error)"])
         }
     }
 

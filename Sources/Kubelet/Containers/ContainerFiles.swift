@@ -35,7 +35,7 @@ struct ContainerFiles {
                 mounts.append(Self.bind(try self.makeTerminationFile(attempt: attempt), at: path))
             }
         } catch {
-            throw StartFailure(.config, "files of the container cannot be made: \(error)")
+            throw StartFailure(.config, "failed to create the container's files: \(error)")
         }
         return mounts
     }
@@ -139,7 +139,7 @@ struct ContainerFiles {
             return target
         } catch {
             // How the host looks is none of the pod's business.
-            self.logger.warning("could not bind a part of a volume", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to bind-mount subPath", metadata: [LogKey.error: "\(error)"])
             let place = "volumeMount \"\(volume)\" of container \"\(self.container.name)\""
             throw StartFailure(.config, "failed to prepare subPath for \(place)")
         }

@@ -24,7 +24,7 @@ enum SecurityProfiles {
             throw StartFailure(.config, "localhostProfile must be set if seccompProfile type is Localhost.")
         }
         guard !name.hasPrefix("/"), !name.split(separator: "/").contains("..") else {
-            throw StartFailure(.config, "localhostProfile \"\(name)\" must stay below the directory of profiles")
+            throw StartFailure(.config, "localhostProfile \"\(name)\" must stay below the seccomp profile root")
         }
         return "\(directory)/\(name)"
     }

@@ -54,7 +54,7 @@ struct SubPath {
     private static func open(_ name: String, in directory: Descriptor) throws -> Descriptor {
         let place = try Descriptor(in: directory, name: name, Self.flags)
         guard try Self.status(of: place).st_mode & S_IFMT != S_IFLNK else {
-            throw OperationError("\(place.path ?? name) is a link now")
+            throw OperationError("\(place.path ?? name) was replaced by a symlink")
         }
         return place
     }

@@ -8,7 +8,7 @@ extension DeviceManager {
             add: { info, socket in
                 guard info.supportedVersions.contains(Self.version), Self.isExtended(info.name) else {
                     throw OperationError(
-                        "device plugin \(info.name) must be of a vendor's resource and know version \(Self.version)"
+                        "device plugin \(info.name) must name an extended resource and support version \(Self.version)"
                     )
                 }
                 let client = try DevicePluginClient(socket: socket, logger: self.logger)

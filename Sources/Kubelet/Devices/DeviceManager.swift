@@ -116,7 +116,7 @@ final class DeviceManager: Sendable {
             return state.plugins.updateValue(plugin, forKey: name)
         }
         await earlier?.client.shutdown()
-        self.logger.info("a device plugin has come", metadata: ["resource": "\(name)"])
+        self.logger.info("device plugin registered", metadata: ["resource": "\(name)"])
         do {
             let reader = plugin.client.devices()
             while let list = try await reader.next() {
@@ -124,7 +124,7 @@ final class DeviceManager: Sendable {
                 await self.save()
             }
         } catch {
-            self.logger.debug("a device plugin has failed", metadata: [LogKey.error: "\(error)"])
+            self.logger.debug("device plugin failed", metadata: [LogKey.error: "\(error)"])
         }
         let isLast = self.state.withLock { state in
             guard state.plugins[name]?.client.isSame(as: plugin.client) ?? false else { return false }
@@ -133,7 +133,7 @@ final class DeviceManager: Sendable {
             return true
         }
         await plugin.client.shutdown()
-        if isLast { self.logger.info("a device plugin has gone", metadata: ["resource": "\(name)"]) }
+        if isLast { self.logger.info("device plugin disconnected", metadata: ["resource": "\(name)"]) }
     }
 
     /// Of each resource, how many there are and how many of them are to be had.
@@ -213,7 +213,7 @@ final class DeviceManager: Sendable {
                 (state.ledger.assignments[holder]?[name], state.plugins[name])
             }
             guard let assignment, let response = assignment.response else {
-                throw OperationError("no devices of \(name) are given to container \(container.name)")
+                throw OperationError("no devices of \(name) are allocated to container \(container.name)")
             }
             if let plugin, plugin.options.preStartRequired { try await plugin.client.preStart(assignment.devices) }
             access.add(response)
@@ -240,7 +240,7 @@ final class DeviceManager: Sendable {
                 }
             }
         } catch {
-            self.logger.warning("could not note who has which devices", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to write device checkpoint", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

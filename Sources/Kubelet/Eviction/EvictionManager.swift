@@ -95,7 +95,10 @@ struct EvictionManager: Sendable {
             withFiles: shortage.threshold.signal.pressure == .disk
         )
         guard let victim = EvictionRanking(resource: resource, usage: usage).ranked(all).first else {
-            self.context.logger.warning("the node is short, and no pod can go", metadata: ["resource": "\(resource)"])
+            self.context.logger.warning(
+                "eviction threshold met, but no pod can be evicted",
+                metadata: ["resource": "\(resource)"]
+            )
             return nil
         }
         let uid = victim.metadata.uid

@@ -37,7 +37,7 @@ struct HookRunner {
         timeout: Duration
     ) async -> Result<Void, OperationError> {
         guard let request = HTTPProbeRequest(action, target, sender: "lifecycle") else {
-            return .failure(OperationError("the hook's port is not known"))
+            return .failure(OperationError("cannot resolve the lifecycle hook's port"))
         }
         switch await HTTPProber(clock: self.context.clock, logger: self.context.logger).ask(request, timeout: timeout) {
         case .status: return .success(())

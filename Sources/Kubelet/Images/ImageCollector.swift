@@ -75,7 +75,7 @@ final class ImageCollector: Sendable {
                 try await self.context.cri.removeImage(image.id)
             } catch {
                 self.context.logger.warning(
-                    "could not remove an image",
+                    "failed to garbage collect image",
                     metadata: ["image": "\(image.id)", LogKey.error: "\(error)"]
                 )
             }

@@ -27,7 +27,7 @@ struct LogOptions: Hashable, Sendable {
             self.since = now - .seconds(seconds)
         } else if let text = query["sinceTime"], !text.isEmpty {
             guard let time = TimeText.decode(text) else {
-                throw OperationError("sinceTime: \"\(text)\" is no RFC 3339 time")
+                throw OperationError("sinceTime: \"\(text)\" is not an RFC 3339 time")
             }
             let epoch = Instant(nanosecondsSinceEpoch: 0)
             self.since = epoch + .seconds(time.seconds) + .nanoseconds(time.nanoseconds)

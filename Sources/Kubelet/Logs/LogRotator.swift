@@ -47,7 +47,7 @@ struct LogRotator: Sendable {
             }
         } catch {
             self.context.logger.warning(
-                "could not rotate a log",
+                "failed to rotate container log",
                 metadata: [LogKey.path: "\(path)", LogKey.error: "\(error)"]
             )
         }

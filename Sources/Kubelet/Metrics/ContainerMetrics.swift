@@ -25,7 +25,7 @@ struct ContainerMetrics {
         writer.add(
             "container_cpu_usage_seconds_total",
             .counter,
-            "Time on processors that was used, in seconds.",
+            "CPU time, in seconds.",
             readings.map { ($0.labels + ",cpu=\"total\"", Double($0.cpuNanoseconds) / 1e9) }
         )
         writer.add(
@@ -43,7 +43,7 @@ struct ContainerMetrics {
         writer.add(
             "container_memory_rss",
             .gauge,
-            "Memory that is no cache.",
+            "RSS, in bytes.",
             readings.map { ($0.labels, $0.residentSet) }
         )
         writer.add(
@@ -55,7 +55,7 @@ struct ContainerMetrics {
         writer.add(
             "container_fs_inodes_total",
             .gauge,
-            "Files of the writable layer.",
+            "Inodes of the writable layer.",
             readings.compactMap { reading in reading.inodes.map { (reading.labels, $0) } }
         )
         self.add(readings, verb: "receive", went: "came in", bytes: \.rxBytes, errors: \.rxErrors, to: &writer)
@@ -63,10 +63,10 @@ struct ContainerMetrics {
         writer.add(
             "container_last_seen",
             .gauge,
-            "When this was measured, since 1970.",
+            "Sample time, in Unix seconds.",
             readings.map { ($0.labels, self.context.clock.now().secondsSinceEpoch) }
         )
-        writer.add("machine_cpu_cores", .gauge, "Processors of the machine.", self.context.node.cpuCores)
+        writer.add("machine_cpu_cores", .gauge, "CPU cores of the machine.", self.context.node.cpuCores)
         writer.add("machine_memory_bytes", .gauge, "Memory of the machine.", self.context.node.memoryBytes)
         return writer.text
     }

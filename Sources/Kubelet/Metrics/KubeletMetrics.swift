@@ -25,7 +25,7 @@ struct KubeletMetrics {
         writer.add(
             "kubernetes_build_info",
             .gauge,
-            "Which version this is.",
+            "Build information.",
             [(MetricsWriter.label("git_version", ProductVersion.kubernetes), 1)]
         )
         writer.add(
@@ -84,7 +84,7 @@ struct KubeletMetrics {
         writer.add(
             "prober_probe_total",
             .counter,
-            "Probes of containers by how they ended.",
+            "Container probes, by result.",
             self.provider.counters.probes.map { probe, count in
                 let labels = MetricsWriter.labels([
                     "container": probe.container, "namespace": probe.namespace, "pod": probe.pod,

@@ -22,7 +22,7 @@ struct ResourceMetrics {
         writer.add(
             "container_cpu_usage_seconds_total",
             .counter,
-            "Time on processors that the container has used, in core-seconds.",
+            "CPU time of the container, in core-seconds.",
             containers.map { (Self.labels($0), Self.seconds($0.cpu.usageCoreNanoSeconds.value)) }
         )
         writer.add(
@@ -34,7 +34,7 @@ struct ResourceMetrics {
         writer.add(
             "container_start_time_seconds",
             .gauge,
-            "When the container began, since 1970.",
+            "Container start time, in Unix seconds.",
             containers.compactMap { stats in
                 started[stats.attributes.id].map { (Self.labels(stats), Double($0) / 1e9) }
             }
@@ -43,7 +43,7 @@ struct ResourceMetrics {
         writer.add(
             "pod_cpu_usage_seconds_total",
             .counter,
-            "Time on processors that the pod has used, in core-seconds.",
+            "CPU time of the pod, in core-seconds.",
             pods.map { (Self.labels($0), Self.seconds($0.linux.cpu.usageCoreNanoSeconds.value)) }
         )
         writer.add(
@@ -52,7 +52,7 @@ struct ResourceMetrics {
             "The pod's working set.",
             pods.map { (Self.labels($0), $0.linux.memory.workingSetBytes.value) }
         )
-        writer.add("resource_scrape_error", .gauge, "1 where the runtime could not be asked.", failures)
+        writer.add("resource_scrape_error", .gauge, "1 if scraping the runtime failed.", failures)
         return writer.text
     }
 
@@ -67,7 +67,7 @@ struct ResourceMetrics {
             writer.add(
                 "node_cpu_usage_seconds_total",
                 .counter,
-                "Time on processors that the node has used, in core-seconds.",
+                "CPU time of the node, in core-seconds.",
                 Self.seconds(time.nanoseconds)
             )
         }

@@ -53,7 +53,7 @@ final class NodeLease: Sendable {
             self.state.withLock { $0 = State(known: lease) }
             return Self.interval
         } catch {
-            self.logger.debug("could not renew the node's lease", metadata: [LogKey.error: "\(error)"])
+            self.logger.debug("failed to renew node lease", metadata: [LogKey.error: "\(error)"])
             return self.state.withLock { state in
                 state = State(failures: state.failures + 1)
                 return .seconds(min(7, state.failures))

@@ -34,7 +34,7 @@ struct NodeReporter: Sendable {
                 try await self.report(isForced: true, isRegistration: true)
                 return
             } catch {
-                self.context.logger.debug("could not register the node", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.debug("failed to register node", metadata: [LogKey.error: "\(error)"])
                 try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(7))
             }
@@ -52,7 +52,7 @@ struct NodeReporter: Sendable {
                 let isDue = self.lease.isLost || self.context.clock.steady() - lastReport >= Self.reportInterval
                 if try await self.report(isForced: isDue) { lastReport = self.context.clock.steady() }
             } catch {
-                self.context.logger.warning("could not report the node's status", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.warning("failed to update node status", metadata: [LogKey.error: "\(error)"])
             }
         }
     }

@@ -83,7 +83,7 @@ struct PluginRegistry: Sendable {
             } catch {
                 // It is asked again: it may not be listening yet.
                 self.logger.debug(
-                    "a plugin did not answer",
+                    "failed to get plugin info",
                     metadata: [LogKey.path: "\(path)", LogKey.error: "\(error)"]
                 )
             }
@@ -121,7 +121,7 @@ struct PluginRegistry: Sendable {
         }
         if let complaint {
             self.logger.warning(
-                "a plugin cannot be used",
+                "failed to register plugin",
                 metadata: [LogKey.path: "\(path)", LogKey.error: "\(complaint)"]
             )
         }

@@ -15,6 +15,6 @@ struct ProbeTimer: Sendable {
     /// The effective result for the container of a run that ended with `outcome` at `now`.
     func judge(_ outcome: ProbeOutcome, now: Instant) -> ProbeOutcome {
         guard case .failure(let text) = outcome, now > self.deadline else { return outcome }
-        return .error("the kubelet itself was held up: \(text)")
+        return .error("the kubelet itself was stalled: \(text)")
     }
 }

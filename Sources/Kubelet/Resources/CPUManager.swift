@@ -158,7 +158,7 @@ final class CPUManager: Sendable {
             for container in pod.value.object.map(Array.init) ?? [] {
                 guard let cpus = container.value.string.flatMap({ CPUSet($0) }) else {
                     throw OperationError(
-                        "could not restore state from checkpoint: CPUs of \(pod.key) are none, \(advice)"
+                        "could not restore state from checkpoint: invalid cpuset for \(pod.key), \(advice)"
                     )
                 }
                 state.exclusive[pod.key, default: [:]][container.key] = cpus

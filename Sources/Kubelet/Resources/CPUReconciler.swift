@@ -40,7 +40,7 @@ struct CPUReconciler: Sendable {
                     current[id] = wanted
                 } catch {
                     self.context.logger.warning(
-                        "could not move a container to its CPUs",
+                        "failed to update container cpuset",
                         metadata: [
                             LogKey.pod: "\(pod.metadata.namespace)/\(pod.metadata.name)", "container": "\(status.name)",
                             LogKey.error: "\(error)",

@@ -69,7 +69,7 @@ struct OrphanCleaner: Sendable {
                 try await FileThreads.run { try mounter.unmount() }
             } catch {
                 self.tools.context.logger.warning(
-                    "could not remove what is left of a pod",
+                    "failed to clean up orphaned pod",
                     metadata: [LogKey.path: "\(paths.root)", LogKey.error: "\(error)"]
                 )
             }

@@ -129,7 +129,7 @@ final class PodManager: Sendable {
     func removeOrphan(_ pod: CoreV1.Pod) {
         guard !self.knows(uid: pod.metadata.uid) else { return }
         self.tools.context.logger.info(
-            "removing a pod that nobody wants",
+            "removing orphaned pod",
             metadata: [LogKey.pod: "\(pod.metadata.name)"]
         )
         self.update(pod)

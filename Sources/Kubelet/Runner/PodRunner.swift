@@ -160,7 +160,7 @@ final class PodRunner: Sendable {
                 return self.send(.objectDeleted)
             } catch {
                 self.context.logger.debug(
-                    "could not delete a pod that has ended",
+                    "failed to delete terminated pod",
                     metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
                 )
                 try? await self.context.clock.sleep(for: delay)

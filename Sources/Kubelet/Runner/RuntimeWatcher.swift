@@ -93,7 +93,7 @@ struct RuntimeWatcher: Sendable {
             }
             seen = now
         } catch {
-            self.logger.debug("could not ask the runtime", metadata: [LogKey.error: "\(error)"])
+            self.logger.debug("PLEG relist failed", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

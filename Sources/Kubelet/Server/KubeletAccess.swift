@@ -109,7 +109,7 @@ final class KubeletAccess: Sendable {
             self.state.withLock { $0.tokens.keep(user, to: token, until: end) }
             return user
         } catch {
-            self.logger.error("token cannot be reviewed", metadata: [LogKey.error: "\(error)"])
+            self.logger.error("TokenReview failed", metadata: [LogKey.error: "\(error)"])
             return nil
         }
     }
@@ -132,7 +132,7 @@ final class KubeletAccess: Sendable {
             self.state.withLock { $0.decisions.keep(isAllowed, to: question, until: end) }
             return isAllowed ? .allowed : forbidden
         } catch {
-            self.logger.error("access cannot be reviewed", metadata: [LogKey.error: "\(error)"])
+            self.logger.error("SubjectAccessReview failed", metadata: [LogKey.error: "\(error)"])
             return .failed("Authorization error (\(name), subresource=\(attributes.subresource))")
         }
     }

@@ -75,7 +75,7 @@ struct KubeletServing: Sendable {
             do {
                 try renew()
             } catch {
-                self.logger.error("serving certificate not renewed", metadata: [LogKey.error: "\(error)"])
+                self.logger.error("failed to rotate serving certificate", metadata: [LogKey.error: "\(error)"])
             }
         }
     }

@@ -99,7 +99,7 @@ struct LogindSource: ShutdownSource {
                 ]
             )
         } catch {
-            self.logger.warning("cannot make logind wait longer", metadata: [LogKey.error: "\(error)"])
+            self.logger.warning("failed to raise logind's InhibitDelayMaxSec", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

@@ -24,7 +24,7 @@ struct ShutdownManager: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 self.context.logger.warning(
-                    "cannot hold up the machine's shutdown",
+                    "failed to hold shutdown inhibitor lock",
                     metadata: [LogKey.error: "\(error)"]
                 )
             }
@@ -38,7 +38,7 @@ struct ShutdownManager: Sendable {
         self.news.ring()
         guard isShuttingDown else { return }
         let plan = ShutdownPlan(self.pods.pods, self.context.configuration.shutdownPeriods)
-        self.context.logger.info("the machine shuts down", metadata: ["steps": "\(plan.steps.count)"])
+        self.context.logger.info("graceful node shutdown started", metadata: ["steps": "\(plan.steps.count)"])
         for step in plan.steps { await self.end(step) }
     }
 

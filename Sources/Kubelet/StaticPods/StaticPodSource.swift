@@ -49,7 +49,7 @@ final class StaticPodSource: Sendable {
             case .success(let pod): wanted.append(pod)
             case .failure(let error):
                 guard complaints.insert(error.description).inserted else { continue }
-                self.context.logger.warning("could not use a manifest", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.warning("invalid static pod manifest", metadata: [LogKey.error: "\(error)"])
             }
         }
         let uids = Set(wanted.map(\.metadata.uid))
@@ -109,7 +109,7 @@ final class StaticPodSource: Sendable {
             return true
         } catch {
             self.context.logger.debug(
-                "could not show a static pod",
+                "failed to sync mirror pod",
                 metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
             )
             return false

@@ -48,7 +48,7 @@ final class StatusWriter: Sendable {
                 } catch {
                     let name = "\(object.metadata.namespace)/\(object.metadata.name)"
                     logger.debug(
-                        "could not write a pod's status",
+                        "failed to update pod status",
                         metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
                     )
                     try? await clock.sleep(for: delay)

@@ -10,7 +10,7 @@ enum HostPathCheck {
             }
             if type == "FileOrCreate", !Files.exists(path) { try Files.write([], to: path) }
         } catch {
-            throw OperationError("hostPath \(path) cannot be made: \(error)")
+            throw OperationError("failed to create hostPath \(path): \(error)")
         }
         let wanted: (mode: mode_t, words: String)
         switch type {

@@ -23,7 +23,7 @@ struct VolumeMounter {
         do throws(SyscallError) {
             try Files.makeDirectories(self.paths.root, mode: 0o750)
         } catch {
-            throw OperationError("pod directory cannot be made: \(error)")
+            throw OperationError("failed to create pod directory: \(error)")
         }
         // Images are the runtime's to mount.
         for volume in self.pod.spec.volumes where volume.volumeSource.image == nil {
@@ -144,7 +144,7 @@ struct VolumeMounter {
         do throws(SyscallError) {
             try self.unmountAll(below: self.paths.subPaths)
         } catch {
-            throw OperationError("parts of volumes cannot be unmounted: \(error)")
+            throw OperationError("failed to unmount subPaths: \(error)")
         }
     }
 
@@ -162,7 +162,7 @@ struct VolumeMounter {
             try self.unmountAll(below: self.paths.root)
             try Files.removeTree(self.paths.root)
         } catch {
-            throw OperationError("volumes cannot be removed: \(error)")
+            throw OperationError("failed to tear down volumes: \(error)")
         }
     }
 }

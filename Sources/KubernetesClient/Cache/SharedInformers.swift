@@ -107,7 +107,7 @@ package final class SharedInformers: Sendable {
             for (number, scope) in scopes.enumerated() {
                 group.addTask { try await self.reflect(scope, seed: self.seed &+ UInt64(number) &* 7919) }
             }
-            group.addPart("informers of custom resources") { await self.runCustom() }
+            group.addPart("custom resource informers") { await self.runCustom() }
             try await group.next()
         }
     }

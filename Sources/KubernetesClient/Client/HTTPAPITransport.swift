@@ -112,7 +112,7 @@ package struct HTTPAPITransport: APITransport {
             subprotocols.contains(chosen)
         else {
             exchange.body.cancel()
-            throw ClientError(.cannotUpgrade, "upgrade \(request.path): the answer accepts something else")
+            throw ClientError(.cannotUpgrade, "upgrade \(request.path): invalid WebSocket handshake response")
         }
         let socket = WebSocketConnection(ClientTunnel(exchange, response), isClient: true)
         return UpgradedConnection(socket: socket, subprotocol: chosen)

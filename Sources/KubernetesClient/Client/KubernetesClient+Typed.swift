@@ -136,7 +136,7 @@ extension KubernetesClient {
     static func read<T: TypedMessage>(_ message: Message) throws -> T {
         guard message.schema == T.schema else {
             let wanted = T.schema.name
-            throw ClientError(.malformedResponse, "the answer is a \(message.schema.name), not a \(wanted)")
+            throw ClientError(.malformedResponse, "the response is a \(message.schema.name), not a \(wanted)")
         }
         return T(underlying: message)
     }

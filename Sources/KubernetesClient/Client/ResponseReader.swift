@@ -58,7 +58,7 @@ enum ResponseReader {
     /// A list message as a list of its items.
     static func list(_ message: Message) throws -> ObjectList<Message> {
         guard message.schema.metadata == "list" else {
-            throw ClientError(.malformedResponse, "read a list: \(message.schema.name) is none")
+            throw ClientError(.malformedResponse, "read a list: \(message.schema.name) is not a list kind")
         }
         let metadata: MetaV1.ListMeta = message[1]
         var items: [Message] = []

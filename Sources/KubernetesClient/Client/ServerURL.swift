@@ -14,7 +14,7 @@ struct ServerURL: Hashable, Sendable {
             switch text[..<mark.lowerBound] {
             case "https": isSecure = true
             case "http": isSecure = false
-            default: throw ClientError(.invalidConfiguration, "server \"\(text)\" is no http or https URL")
+            default: throw ClientError(.invalidConfiguration, "server \"\(text)\" is not an http or https URL")
             }
             rest = text[mark.upperBound...]
         }

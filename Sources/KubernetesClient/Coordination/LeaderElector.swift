@@ -70,7 +70,7 @@ package struct LeaderElector: Sendable {
             }
             election.renewed(now: start)
         } catch {
-            self.logger.debug("could not renew the lease", metadata: [LogKey.error: "\(error)"])
+            self.logger.debug("failed to renew leader election lease", metadata: [LogKey.error: "\(error)"])
         }
     }
 

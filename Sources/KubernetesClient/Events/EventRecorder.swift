@@ -86,7 +86,7 @@ package final class EventRecorder: Sendable {
         } catch let error as StatusError where error.isAlreadyExists || error.isNotFound {
             self.state.withLock { $0.correlator.forget(event) }
         } catch {
-            self.logger.debug("could not write an event", metadata: [LogKey.error: "\(error)"])
+            self.logger.debug("failed to write event", metadata: [LogKey.error: "\(error)"])
         }
     }
 }

@@ -16,10 +16,10 @@ package final class GRPCClient: Sendable {
     func unary(_ path: String, _ message: [UInt8], timeout: Duration?, metadata: RPCMetadata) async throws -> [UInt8] {
         let reader = self.reader(path, message, timeout: timeout, metadata: metadata)
         guard let answer = try await reader.next() else {
-            throw GRPCStatus(.internal, "call ended well but without a message")
+            throw GRPCStatus(.internal, "unary call returned OK without a message")
         }
         guard try await reader.next() == nil else {
-            throw GRPCStatus(.internal, "call has more than one message")
+            throw GRPCStatus(.internal, "unary call returned more than one message")
         }
         return answer
     }

@@ -51,7 +51,7 @@ final class TTRPCClientHandler: ChannelInboundHandler {
         let (next, isExhausted) = streamID.addingReportingOverflow(2)
         self.streamNext = next
         guard !isExhausted else {
-            waiter.resume(throwing: GRPCStatus(.unavailable, "ttrpc connection has no streams left"))
+            waiter.resume(throwing: GRPCStatus(.unavailable, "ttrpc stream IDs are exhausted"))
             return context.close(promise: nil)
         }
         let timer = timeout.map { timeout in

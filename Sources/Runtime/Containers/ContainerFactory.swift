@@ -43,7 +43,7 @@ struct ContainerFactory: Sendable {
                 // What failed half-way could not be taken back then.
                 try await self.tasks.forget(container: found.id)
                 return nil
-            case .running, .exited: throw RuntimeError(.alreadyExists, "container \(name.name) exists already")
+            case .running, .exited: throw RuntimeError(.alreadyExists, "container \(name.name) already exists")
             }
         }
     }
@@ -143,7 +143,10 @@ struct ContainerFactory: Sendable {
                 mount.readonly = true
             } else if !mount.uidMappings.isEmpty || !mount.gidMappings.isEmpty {
                 guard IdentityMap(mount.uidMappings, mount.gidMappings) == sandbox.identities else {
-                    throw RuntimeError(.invalidArgument, "mount \(mount.containerPath) has other ids than its pod")
+                    throw RuntimeError(
+                        .invalidArgument,
+                        "ID mappings of mount \(mount.containerPath) differ from its pod's"
+                    )
                 }
                 try MountBuilder.makeSource(mount)
                 mount.hostPath = try host.seen(mount.hostPath)
@@ -202,14 +205,14 @@ struct ContainerFactory: Sendable {
         case .target:
             guard let id = self.records.containers.id(options.targetId),
                 let target = self.records.containers[id], target.sandboxID == sandbox.id, target.state == .running
-            else { throw RuntimeError(.invalidArgument, "target container \(options.targetId) does not run") }
+            else { throw RuntimeError(.invalidArgument, "target container \(options.targetId) is not running") }
             let state = try await self.shims.state(of: target)
             return "/proc/\(state.pid)/ns/pid"
         case .pod:
             guard let path = self.context.paths.files(of: sandbox).processes else { return nil }
             guard self.namespaces.holder(of: sandbox.id) != nil else {
                 self.monitor.becameUseless(sandbox.id)
-                throw RuntimeError(.failedPrecondition, "the first process of sandbox \(sandbox.id) has ended")
+                throw RuntimeError(.failedPrecondition, "the init process of sandbox \(sandbox.id) has exited")
             }
             return path
         default:

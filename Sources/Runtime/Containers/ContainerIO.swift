@@ -39,7 +39,7 @@ struct ContainerIO: Sendable {
         arguments += ["-attach", self.context.paths.attachSocket(record.id)]
         if !streams.error.isEmpty { arguments += ["-stderr", streams.error] }
         let child = Child(path: try self.context.configuration.findShim(), arguments: arguments + ["log"])
-        _ = try ShimCommand.run(child, failure: "log of container \(record.id) did not start")
+        _ = try ShimCommand.run(child, failure: "logger of container \(record.id) did not start")
     }
 
     /// Ends a log that no shim came to write to: it sees writers come and go.

@@ -69,7 +69,7 @@ struct ContainerManager: Sendable {
         }
         try await self.send(Signal.kill, to: id, through: shim)
         if await self.monitor.waitForExit(of: id, timeout: .seconds(30)) { return }
-        throw RuntimeError(.deadlineExceeded, "container \(id) does not end after SIGKILL")
+        throw RuntimeError(.deadlineExceeded, "container \(id) did not exit after SIGKILL")
     }
 
     private func send(_ signal: Int32, to id: String, through shim: TTRPCClient) async throws {

@@ -59,7 +59,7 @@ final class ExitMonitor: Sendable {
                 return await self.ended(id, status: status, time: response.exitedAt.nanoseconds)
             } catch {
                 self.context.logger.debug(
-                    "connection to container's shim is lost",
+                    "shim disconnected",
                     metadata: ["container.id": "\(id)", "\(LogKey.error)": "\(error)"]
                 )
                 try? await self.context.clock.sleep(for: .milliseconds(100))

@@ -40,7 +40,7 @@ final class ArrivingFile: Sendable {
             if count > 0 { return count }
             switch end {
             case .whole: return 0
-            case .broken: throw RuntimeError(.aborted, "\(self.path) has not come whole")
+            case .broken: throw RuntimeError(.aborted, "\(self.path) is incomplete")
             case nil: self.news.wait()
             }
         }

@@ -44,7 +44,7 @@ struct ContentStore: Sendable {
         if let expected, self.contains(expected) { return expected }
         let digest = try digest ?? Self.digest(ofFile: file)
         if let expected, digest != expected {
-            throw RuntimeError(.corrupt, "content \(expected) has the digest \(digest)")
+            throw RuntimeError(.corrupt, "digest mismatch: content \(expected) has the digest \(digest)")
         }
         if !isDurable { try Descriptor(path: file, .readOnly).sync() }
         try Files.setMode(file, 0o644)

@@ -30,7 +30,7 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
         let container = try decoder.singleValueContainer()
         let text = try container.decode(String.self)
         guard let digest = ImageDigest(text) else {
-            throw DecodingError.dataCorruptedError(in: container, debugDescription: "\(text) is no sha256 digest")
+            throw DecodingError.dataCorruptedError(in: container, debugDescription: "\(text) is not a sha256 digest")
         }
         self = digest
     }

@@ -71,7 +71,10 @@ package struct ImageManifest: Codable, Sendable {
         // Some variants are notes on others, for no platform.
         let offered = (self.manifests ?? []).compactMap(\.platform).filter { $0.os != "unknown" }.map(\.description)
         let list = offered.isEmpty ? "none" : offered.joined(separator: ", ")
-        throw RuntimeError(.notFound, "\(subject): not found for \(ImagePlatform.current); there is: \(list)")
+        throw RuntimeError(
+            .notFound,
+            "\(subject): not found for \(ImagePlatform.current); available platforms: \(list)"
+        )
     }
 }
 

@@ -19,7 +19,7 @@ struct ImageFiles {
             throw RuntimeError(.corrupt, "\(name) is missing in the image archive", cause: error)
         }
         guard try FileStatus(of: file).kind == .file else {
-            throw RuntimeError(.corrupt, "\(name) in the image archive is no file")
+            throw RuntimeError(.corrupt, "\(name) in the image archive is not a regular file")
         }
         return file
     }

@@ -90,7 +90,7 @@ extension ImageStore {
             var references: [ImageReference] = []
             if let given = descriptor.imageName(given: source.name, today: today) {
                 guard let reference = ImageReference(given) else {
-                    throw RuntimeError(.invalidArgument, "\(given) is no image name")
+                    throw RuntimeError(.invalidArgument, "\(given) is not a valid image reference")
                 }
                 references = [reference]
             }
@@ -120,7 +120,7 @@ extension ImageStore {
             let variant = try manifest.variantForThisMachine(of: "index \(digest)")
             digest = try self.take(variant.digest, from: source)
         }
-        throw RuntimeError(.corrupt, "index \(outer) leads only to further ones")
+        throw RuntimeError(.corrupt, "image index \(outer) is nested too deeply")
     }
 
     private func take(_ digest: ImageDigest, from source: Source) throws -> ImageDigest {
@@ -202,7 +202,7 @@ extension ImageStore {
                     try file.writeAll(UnsafeRawBufferPointer(rebasing: buffer[..<count]))
                 }
             case .characterDevice, .blockDevice, .fifo, .socket:
-                throw RuntimeError(.corrupt, "\(entry.path) has no place in an image archive")
+                throw RuntimeError(.corrupt, "\(entry.path) is not allowed in an image archive")
             }
         }
     }

@@ -15,7 +15,7 @@ extension ImageStore {
         logger: Logger
     ) async throws -> ImageRecord {
         guard let reference = ImageReference(name) else {
-            throw RuntimeError(.invalidArgument, "\(name) is no image name")
+            throw RuntimeError(.invalidArgument, "\(name) is not a valid image reference")
         }
         let client = RegistryClient(
             reference,

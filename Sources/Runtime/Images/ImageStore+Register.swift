@@ -26,7 +26,9 @@ extension ImageStore {
             let isWhole =
                 record.blobs.allSatisfy(self.content.contains)
                 && self.layerDirectories(record).allSatisfy(Files.exists)
-            guard isWhole else { throw RuntimeError(.aborted, "parts of \(parts.manifest) were removed meanwhile") }
+            guard isWhole else {
+                throw RuntimeError(.aborted, "blobs or layers of \(parts.manifest) were removed concurrently")
+            }
             index.insert(record)
         }
         self.layers.forget(record.layers)

@@ -69,7 +69,7 @@ final class LayerStore: Sendable {
             guard content.diffID == layer.diffID else {
                 throw RuntimeError(
                     .corrupt,
-                    "layer \(layer.blob) unpacks to \(content.diffID) instead of \(layer.diffID)"
+                    "layer \(layer.blob) has the diff ID \(content.diffID) instead of \(layer.diffID)"
                 )
             }
             return Unpacked(directory: temporary, undescribed: content.undescribed)

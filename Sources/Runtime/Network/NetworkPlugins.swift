@@ -30,7 +30,7 @@ struct NetworkPlugins: Sendable {
         }
         guard !addresses.isEmpty else {
             try? self.delete(list, pod, result: previous)
-            throw RuntimeError(.internal, "network \(list.name) gave the pod no address")
+            throw RuntimeError(.internal, "CNI network \(list.name) assigned the pod no IP")
         }
         var result = NetworkResult(addresses: addresses, result: previous ?? .null, list: list)
         let host = try? HostNetwork(hasPorts: pod.capabilities["portMappings"] != nil)

@@ -100,14 +100,14 @@ final class PodNetworks: Sendable {
         do {
             guard try await self.operations.run(id, { try await self.reattach(id) }) else { return true }
             self.context.logger.warning(
-                "pod was attached to its network anew",
+                "pod network reattached",
                 metadata: ["sandbox.id": "\(id)", "missing": "\(missing.sorted().joined(separator: ", "))"]
             )
             return true
         } catch {
             if isFirstTry, !Task.isCancelled {
                 self.context.logger.error(
-                    "pod is cut off from its network",
+                    "failed to reattach pod network",
                     metadata: ["sandbox.id": "\(id)", "\(LogKey.error)": "\(error)"]
                 )
             }

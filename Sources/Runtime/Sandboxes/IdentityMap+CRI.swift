@@ -9,10 +9,10 @@ extension IdentityMap {
         guard options.underlying.has(5), wanted.mode != .node else { return nil }
         self.init(wanted.uids, wanted.gids)
         guard wanted.mode == .pod else {
-            throw RuntimeError(.invalidArgument, "a user namespace is the pod's or the node's")
+            throw RuntimeError(.invalidArgument, "user namespace mode must be POD or NODE")
         }
         guard self.root != nil else {
-            throw RuntimeError(.invalidArgument, "the user namespace maps no user 0 and group 0")
+            throw RuntimeError(.invalidArgument, "the user namespace must map UID 0 and GID 0")
         }
         guard ![options.network, options.ipc, options.pid].contains(.node) else {
             throw RuntimeError(

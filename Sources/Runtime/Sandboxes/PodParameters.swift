@@ -37,15 +37,15 @@ enum PodParameters {
     private static func complaint(_ name: String, _ options: CRI.NamespaceOption) -> String? {
         // Slashes stand for dots in a component's name: two would lead up in the file system.
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)
-        guard !parts.contains(where: { $0.allSatisfy { $0 == "/" } }) else { return "is no name" }
+        guard !parts.contains(where: { $0.allSatisfy { $0 == "/" } }) else { return "is not a valid name" }
         if Self.ofIPC.contains(name) || name.hasPrefix("fs.mqueue.") {
-            return options.ipc == .node ? "needs an IPC namespace of the pod's own" : nil
+            return options.ipc == .node ? "is not allowed with hostIPC" : nil
         }
         if name.hasPrefix("net.") {
-            return options.network == .node ? "needs a network namespace of the pod's own" : nil
+            return options.network == .node ? "is not allowed with hostNetwork" : nil
         }
         // The pod's UTS namespace goes with its network.
         if name == "kernel.domainname", options.network != .node { return nil }
-        return "is not of a namespace that pods have"
+        return "is not namespaced"
     }
 }

@@ -94,7 +94,7 @@ struct SandboxNamespaces: Sendable {
         )
         let failure = "no PID namespace for sandbox \(id)"
         guard try ShimCommand.run(child, failure: failure) == Array("ready".utf8) else {
-            throw RuntimeError(.internal, "\(failure): its first process has ended")
+            throw RuntimeError(.internal, "\(failure): its init process has exited")
         }
     }
 

@@ -17,7 +17,7 @@ enum AppArmorDefault {
         let child = Child(path: self.parser, arguments: ["--replace", "--skip-cache"])
         let outcome = try child.run(input: Array(self.text.utf8), silenceMilliseconds: 30_000)
         guard outcome.status == 0 else {
-            throw RuntimeError(.internal, "AppArmor profile \(self.name) is refused: exit status \(outcome.status)")
+            throw RuntimeError(.internal, "failed to load AppArmor profile \(self.name): exit status \(outcome.status)")
         }
     }
 

@@ -47,7 +47,7 @@ enum CapabilityNames {
             throw RuntimeError(.invalidArgument, "unknown capability \(name)")
         }
         for name in adding + ambient where name != "ALL" && !known.contains(name) {
-            throw RuntimeError(.failedPrecondition, "capability \(name) cannot be had on this host")
+            throw RuntimeError(.failedPrecondition, "capability \(name) is not available on this host")
         }
         // "ALL" first, so that single names refine it.
         if adding.contains("ALL") { names = Set(known) }

@@ -121,7 +121,7 @@ struct MountBuilder {
         }
         guard !Files.exists(mount.hostPath) else { return }
         guard Files.kind(of: mount.hostPath) != .link else {
-            throw RuntimeError(.failedPrecondition, "host path \(mount.hostPath) is a link to nothing")
+            throw RuntimeError(.failedPrecondition, "host path \(mount.hostPath) is a dangling symlink")
         }
         try Files.makeDirectories(mount.hostPath)
     }

@@ -16,13 +16,13 @@ package final class BoltFile: Sendable {
         self.file = file
         self.path = path
         guard let meta = try Self.findMeta(file, size: size) else {
-            throw StorageError(.corrupt, "\(path): pages 0 and 1: no whole meta page of a bbolt file")
+            throw StorageError(.corrupt, "\(path): pages 0 and 1: no valid bbolt meta page")
         }
         guard meta.pageCount >= 4, meta.pageCount <= UInt64(size / meta.pageSize) else {
             throw .damaged(
                 path,
                 page: meta.transaction % 2,
-                "the file has \(size / meta.pageSize) pages, not \(meta.pageCount): it is cut off"
+                "the file has \(size / meta.pageSize) pages, not \(meta.pageCount): it is truncated"
             )
         }
         self.meta = meta
@@ -59,11 +59,11 @@ package final class BoltFile: Sendable {
         }
         let header = try self.read(number, bytes: BoltFormat.pageHeaderSize)
         guard header.span.littleEndian64(at: 0) == number else {
-            throw .damaged(self.path, page: number, "it says it is page \(header.span.littleEndian64(at: 0))")
+            throw .damaged(self.path, page: number, "its header has page ID \(header.span.littleEndian64(at: 0))")
         }
         let count = 1 + UInt64(header.span.littleEndian32(at: 12))
         guard number + count <= self.meta.pageCount, count <= UInt64(Self.pageBytesMax / self.meta.pageSize) else {
-            throw .damaged(self.path, page: number, "it says it takes \(count) pages")
+            throw .damaged(self.path, page: number, "its header claims \(count) pages")
         }
         return count
     }
@@ -76,7 +76,7 @@ package final class BoltFile: Sendable {
 
     private func read(_ number: UInt64, bytes count: Int) throws(StorageError) -> [UInt8] {
         let bytes = try self.file.read(at: Int(number) * self.meta.pageSize, count: count)
-        guard bytes.count == count else { throw .damaged(self.path, page: number, "the file is cut off") }
+        guard bytes.count == count else { throw .damaged(self.path, page: number, "the file is truncated") }
         return bytes
     }
 }

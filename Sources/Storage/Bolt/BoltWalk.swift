@@ -51,7 +51,7 @@ package final class BoltWalk {
     /// The bucket that a value stands for.
     package func bucket(_ value: Span<UInt8>, page: UInt64) throws(StorageError) -> Bucket {
         guard value.count >= BoltFormat.bucketHeaderSize else {
-            throw .damaged(self.file.path, page: page, "a bucket's header is cut off")
+            throw .damaged(self.file.path, page: page, "a bucket's header is truncated")
         }
         let root = value.littleEndian64(at: 0)
         guard root == 0 else { return Bucket(root: .page(root)) }
@@ -110,7 +110,7 @@ package final class BoltWalk {
     private func reach(_ page: UInt64) throws(StorageError) {
         let bit: UInt64 = 1 << (page % 64)
         guard self.reached[Int(page / 64)] & bit == 0 else {
-            throw .damaged(self.file.path, page: page, "it is reached a second time")
+            throw .damaged(self.file.path, page: page, "it is referenced twice")
         }
         self.reached[Int(page / 64)] |= bit
     }

@@ -33,7 +33,7 @@ package final class PosixDisk: Disk {
     /// Keeps other processes from using the directory for as long as this one lives.
     package func lock() throws(StorageError) {
         guard flock(self.directory, LOCK_EX | LOCK_NB) == 0 else {
-            throw StorageError(.locked, "\(self.path) is used by another process", errno: errno)
+            throw StorageError(.locked, "\(self.path) is locked by another process", errno: errno)
         }
     }
 

@@ -50,7 +50,7 @@ struct LMDBInspection {
         for tree in try self.inspect(self.meta.main, .names) { _ = try self.inspect(tree, .values) }
         // Only free pages may lie beyond the end of the file.
         guard self.meta.pageCount <= self.fileSize / self.meta.pageSize + self.freeCount else {
-            throw .corrupt(self.path, at: self.fileSize, "the file is cut off: it has \(self.meta.pageCount) pages")
+            throw .corrupt(self.path, at: self.fileSize, "the file is truncated: it has \(self.meta.pageCount) pages")
         }
     }
 
@@ -92,7 +92,13 @@ struct LMDBInspection {
         if !tree.isEmpty { try self.visit(tree.root, level: 1, &walk) }
         guard walk.entries == tree.entries, walk.branches == tree.branches, walk.leaves == tree.leaves,
             walk.overflows == tree.overflows
-        else { throw .corrupt(self.path, at: self.offset(of: tree.root), "a tree has not the pages that it should") }
+        else {
+            throw .corrupt(
+                self.path,
+                at: self.offset(of: tree.root),
+                "a tree's page or entry counts do not match its header"
+            )
+        }
         return walk.trees
     }
 
@@ -100,18 +106,18 @@ struct LMDBInspection {
         let page = try self.read(number)
         let isLeaf = level == walk.depth
         guard page.span.littleEndian16(at: 10) == (isLeaf ? Self.leafFlag : Self.branchFlag) else {
-            throw self.damage(number, "it is no \(isLeaf ? "leaf" : "branch")")
+            throw self.damage(number, "it is not a \(isLeaf ? "leaf" : "branch")")
         }
         let lower = Int(page.span.littleEndian16(at: 12))
         let upper = Int(page.span.littleEndian16(at: 14))
         guard lower > Self.headerSize, lower.isMultiple(of: 2), lower <= upper, upper <= page.count else {
-            throw self.damage(number, "its bounds are broken")
+            throw self.damage(number, "its bounds are corrupt")
         }
         if isLeaf { walk.leaves += 1 } else { walk.branches += 1 }
         for index in 0..<(lower - Self.headerSize) / 2 {
             let start = Int(page.span.littleEndian16(at: Self.headerSize + 2 * index))
             guard start >= upper, let node = Node(page, at: start, isLeaf: isLeaf) else {
-                throw self.damage(number, "node \(index) is broken")
+                throw self.damage(number, "node \(index) is corrupt")
             }
             if isLeaf {
                 try self.take(node, index: index, of: page, number: number, walk: &walk)
@@ -180,7 +186,7 @@ struct LMDBInspection {
         case (Self.treeValue, .names) where node.size == LMDBMeta.Tree.size:
             walk.trees.append(LMDBMeta.Tree(page.span, at: node.value.lowerBound))
         default:
-            throw self.damage(number, "value \(index) is of no kind that is stored")
+            throw self.damage(number, "value \(index) has invalid flags")
         }
     }
 
@@ -191,14 +197,14 @@ struct LMDBInspection {
         let count = Int(header.span.littleEndian32(at: 12))
         guard header.span.littleEndian16(at: 10) == Self.overflowFlag, count >= needed,
             Int(first) + count <= min(self.meta.pageCount, self.fileSize / self.meta.pageSize)
-        else { throw self.damage(first, "it does not have the value that it should") }
+        else { throw self.damage(first, "invalid overflow page") }
         for page in Int(first) + 1..<Int(first) + count { try self.claim(UInt64(page)) }
         return UInt64(count)
     }
 
     private mutating func claimFreePages(_ list: [UInt8], listedIn page: UInt64) throws(StorageError) {
         guard list.count >= 8, list.span.littleEndian64(at: 0) < UInt64(list.count / 8) else {
-            throw self.damage(page, "a list of free pages is broken")
+            throw self.damage(page, "a freelist is corrupt")
         }
         for index in 0..<Int(list.span.littleEndian64(at: 0)) {
             try self.claim(list.span.littleEndian64(at: 8 + 8 * index))
@@ -219,8 +225,8 @@ struct LMDBInspection {
         try self.claim(number)
         let count = count ?? self.meta.pageSize
         let page = try self.file.read(at: self.offset(of: number), count: count)
-        guard page.count == count else { throw self.damage(number, "the file is cut off before it") }
-        guard page.span.littleEndian64(at: 0) == number else { throw self.damage(number, "it is not that page") }
+        guard page.count == count else { throw self.damage(number, "the file is truncated before it") }
+        guard page.span.littleEndian64(at: 0) == number else { throw self.damage(number, "page number mismatch") }
         return page
     }
 

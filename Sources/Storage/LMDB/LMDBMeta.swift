@@ -53,7 +53,7 @@ struct LMDBMeta {
         let distance = max(first.transaction, second.transaction) - min(first.transaction, second.transaction)
         let isInTurn = first.transaction.isMultiple(of: 2) && !second.transaction.isMultiple(of: 2)
         guard second.pageSize == first.pageSize, newest.transaction == 0 || (distance == 1 && isInTurn) else {
-            throw .corrupt(path, at: 0, "the meta pages do not belong together")
+            throw .corrupt(path, at: 0, "the meta pages are inconsistent")
         }
         self = newest
     }
@@ -61,7 +61,11 @@ struct LMDBMeta {
     private init(_ file: any DiskFile, at offset: Int, _ path: String) throws(StorageError) {
         let page = try file.read(at: offset, count: Self.size)
         guard page.count == Self.size else {
-            throw .corrupt(path, at: offset, page.isEmpty && offset == 0 ? "the file is empty" : "the file is cut off")
+            throw .corrupt(
+                path,
+                at: offset,
+                page.isEmpty && offset == 0 ? "the file is empty" : "the file is truncated"
+            )
         }
         let bytes = page.span
         guard bytes.littleEndian16(at: 10) & Self.metaFlag != 0, bytes.littleEndian32(at: 16) == Self.magic,
@@ -72,7 +76,7 @@ struct LMDBMeta {
         let lastPage = bytes.littleEndian64(at: 136)
         guard Self.pageSizes.contains(self.pageSize), bytes.littleEndian16(at: 44) | 0x4000 == Self.flags,
             (1..<Self.pagesMax).contains(lastPage)
-        else { throw .corrupt(path, at: offset, "the meta page is broken") }
+        else { throw .corrupt(path, at: offset, "the meta page is corrupt") }
         self.pageCount = Int(lastPage) + 1
         self.free = Tree(bytes, at: 40)
         self.main = Tree(bytes, at: 88)

@@ -59,7 +59,7 @@ enum LogFrame {
         let header = segment[offset..<offset + Self.headerSize]
         if Zeros.fill(header) { return .empty }
         guard let length = Self.length(header, salt: salt, offset: offset) else {
-            return .damaged("frame header is broken")
+            return .damaged("frame header is corrupt")
         }
         let next = offset + Self.size(ofPayload: length)
         guard next <= segment.count else { return .damaged("frame is longer than its segment") }

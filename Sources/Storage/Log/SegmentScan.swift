@@ -48,7 +48,7 @@ struct SegmentScan {
         // Nothing is written behind the header before it is durable.
         let isUnfinished = Zeros.fill(bytes.dropFirst(LogFrame.sectorSize))
         guard isLast, isUnfinished, Zeros.fill(bytes.prefix(LogFrame.headerSize)) else {
-            throw .corrupt(name, at: 0, "segment header is broken")
+            throw .corrupt(name, at: 0, "segment header is corrupt")
         }
         return nil
     }
@@ -67,7 +67,7 @@ struct SegmentScan {
                     throw .corrupt(name, at: offset, "records are not well formed")
                 }
                 for record in records where !contents.take(record) {
-                    throw .corrupt(name, at: offset, "an entry does not follow the one before it")
+                    throw .corrupt(name, at: offset, "entry indexes are not contiguous")
                 }
                 self.last = offset..<next
                 self.end = next

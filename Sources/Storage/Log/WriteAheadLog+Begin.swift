@@ -13,7 +13,7 @@ extension WriteAheadLog {
     ) throws(StorageError) {
         let name = SegmentHeader.name(1)
         guard try !disk.names().contains(name) else {
-            throw StorageError(.inputOutput, "there is a log already: \(name)")
+            throw StorageError(.inputOutput, "a WAL already exists: \(name)")
         }
         let header = SegmentHeader(sequence: 1, salt: settings.drawSalt(), base: base, hardState: hardState)
         try Self.make(header, entries: [], on: disk, settings: settings)

@@ -112,7 +112,7 @@ package final class Checkpoint {
     }
 
     private static func cutOff(_ disk: PosixDisk, at size: Int) -> StorageError {
-        .corrupt("\(disk.path)/\(StateFile.dataName)", at: size, "the file is cut off")
+        .corrupt("\(disk.path)/\(StateFile.dataName)", at: size, "the file is truncated")
     }
 
     private static func damage(in file: any DiskFile, _ path: String) throws(StorageError) -> StorageError? {
@@ -130,7 +130,7 @@ package final class Checkpoint {
         for name in Self.names {
             if let checkpoint = Self.read(name, in: disk) { return checkpoint }
         }
-        throw .corrupt("\(disk.path)/\(Self.names[0])", at: 0, "checkpoint is broken")
+        throw .corrupt("\(disk.path)/\(Self.names[0])", at: 0, "checkpoint is corrupt")
     }
 
     private static func read(_ name: String, in disk: PosixDisk) -> (boot: [UInt8], pages: [UInt8])? {

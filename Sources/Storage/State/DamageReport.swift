@@ -36,7 +36,7 @@ package final class DamageReport: Sendable {
     func refuse(_ piece: Piece, _ describe: () -> String) -> MVCCError {
         let (known, isFull) = self.state.withLock { ($0.known[piece], $0.known.count >= Self.knownMax) }
         if let known { return MVCCError(.damaged, known) }
-        guard !isFull else { return MVCCError(.damaged, "\(self.path): more is damaged than is told one by one") }
+        guard !isFull else { return MVCCError(.damaged, "\(self.path): too many damaged records to list") }
         let message = "\(self.path): \(describe())"
         let tell = self.state.withLock { state in
             state.known.updateValue(message, forKey: piece) == nil ? state.tell : { _ in }

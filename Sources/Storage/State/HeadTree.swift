@@ -139,7 +139,7 @@ struct HeadTree {
     private func refusal(of key: [UInt8]) -> MVCCError {
         self.damage.refuse(.head(key)) {
             "the index entry of \(String(decoding: key, as: UTF8.self).debugDescription) is damaged: "
-                + "the next start makes the index anew"
+                + "the next start rebuilds the index"
         }
     }
 

@@ -7,7 +7,7 @@ extension KeyspaceView {
     package func alarms() throws(MVCCError) -> AlarmBook {
         switch self.transaction.with(Self.alarmsKey, in: self.trees.numbers, { AlarmBook(encoded: $0) }) {
         case .found(let book?): return book
-        case .found(nil): throw MVCCError(.corrupt, "the stored alarms are broken")
+        case .found(nil): throw MVCCError(.corrupt, "the stored alarms are corrupt")
         case .absent: return AlarmBook()
         case .failed(let error): throw MVCCError(error)
         }

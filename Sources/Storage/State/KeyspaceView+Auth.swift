@@ -21,7 +21,7 @@ extension KeyspaceView {
                 users: users,
                 roles: roles
             )
-        case .found(nil): throw MVCCError(.corrupt, "what is stored of authentication is broken")
+        case .found(nil): throw MVCCError(.corrupt, "the auth store is corrupt")
         case .absent: return AuthBook(users: users, roles: roles)
         case .failed(let error): throw MVCCError(error)
         }

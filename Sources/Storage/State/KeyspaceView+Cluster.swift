@@ -13,7 +13,7 @@ extension KeyspaceView {
         }
         switch lookup {
         case .found(let membership?): return membership
-        case .found(nil): throw StorageError(.corrupt, "the stored membership is broken")
+        case .found(nil): throw StorageError(.corrupt, "the stored membership is corrupt")
         case .absent: return nil
         case .failed(let error): throw error
         }
@@ -26,7 +26,7 @@ extension KeyspaceView {
         }
         switch lookup {
         case .found(let end?): return end
-        case .found(nil): throw StorageError(.corrupt, "the stored end of the snapshot is broken")
+        case .found(nil): throw StorageError(.corrupt, "the stored end of the snapshot is corrupt")
         case .absent: return nil
         case .failed(let error): throw error
         }

@@ -8,7 +8,7 @@ extension KeyspaceView {
             guard let key = self.key(changedLastAt: revision) else {
                 return "an older value, of revision \(revision.main), is damaged"
             }
-            return "the value of \(key.debugDescription) is damaged: write it anew, or delete the key"
+            return "the value of \(key.debugDescription) is damaged: overwrite or delete the key"
         }
     }
 

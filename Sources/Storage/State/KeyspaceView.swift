@@ -35,7 +35,7 @@ package class KeyspaceView: KeyspaceReader {
         let stored = transaction.with(Self.numbersKey, in: trees.numbers) { StateNumbers($0) }
         switch stored {
         case .found(let numbers?): return numbers
-        case .found(nil): throw StorageError(.corrupt, "the stored numbers of the state are broken")
+        case .found(nil): throw StorageError(.corrupt, "the database metadata is corrupt")
         case .absent: return StateNumbers()
         case .failed(let error): throw error
         }
@@ -90,7 +90,7 @@ package class KeyspaceView: KeyspaceReader {
         let failure = try self.transaction.visit(self.trees.records, from: Self.encode(start)) {
             key,
             value throws(MVCCError) in
-            guard key.count == 12 else { throw MVCCError(.corrupt, "a stored revision is broken") }
+            guard key.count == 12 else { throw MVCCError(.corrupt, "a stored revision is corrupt") }
             let main = Int64(bitPattern: key.bigEndian64(at: 0))
             let revision = Revision(main: main, sub: Int32(bitPattern: key.bigEndian32(at: 8)))
             if RecordChecksum.holds(for: value, at: revision) { return try body(revision, value) }

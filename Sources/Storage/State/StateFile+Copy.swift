@@ -22,10 +22,10 @@ extension StateFile {
     package static func examineCopy(at path: String) throws(StorageError) -> StateCopy {
         let environment = try Self.openCopy(at: path)
         let trees = try environment.openExistingTrees(["numbers"])
-        guard let numbers = trees["numbers"] else { throw .corrupt(path, at: 0, "not a copy of a state") }
+        guard let numbers = trees["numbers"] else { throw .corrupt(path, at: 0, "not a database snapshot") }
         let transaction = try environment.read()
         let stored = transaction.with(KeyspaceView.numbersKey, in: numbers) { StateNumbers($0) }
-        guard case .found(let values?) = stored else { throw .corrupt(path, at: 0, "not a copy of a state") }
+        guard case .found(let values?) = stored else { throw .corrupt(path, at: 0, "not a database snapshot") }
         let membership = transaction.with(KeyspaceView.membershipKey, in: numbers) { bytes in
             Membership(encoded: bytes.withUnsafeBufferPointer { Array($0) })
         }
@@ -35,7 +35,7 @@ extension StateFile {
         case .absent:
             return StateCopy(path: path, applied: values.applied, membership: nil)
         case .found(nil), .failed:
-            throw .corrupt(path, at: 0, "the membership is broken")
+            throw .corrupt(path, at: 0, "the membership is corrupt")
         }
     }
 

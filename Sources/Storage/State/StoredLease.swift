@@ -18,7 +18,7 @@ package struct StoredLease: Hashable, Sendable {
 
     init(key: Span<UInt8>, value: Span<UInt8>) throws(MVCCError) {
         guard key.count == 8, value.count == 8 || value.count == 16 else {
-            throw MVCCError(.corrupt, "a stored lease is broken")
+            throw MVCCError(.corrupt, "a stored lease is corrupt")
         }
         self.id = Int64(bitPattern: key.bigEndian64(at: 0))
         self.timeToLive = Int64(bitPattern: value.bigEndian64(at: 0))

@@ -148,9 +148,11 @@ extension SignedTokens {
             return try body(String(found.output.0), String(found.output.1))
         } catch {
             // The cause is left out: it may quote the key.
-            throw Self.refusal("\(option) is no \(method.family) for \(method.rawValue), but: \(found.output.1)")
+            throw Self.refusal(
+                "\(option) is not a valid \(method.family) for \(method.rawValue), found: \(found.output.1)"
+            )
         }
     }
 
-    private static func refusal(_ text: String) -> StoreError { StoreError(.invalidRequest, "keys of tokens: \(text)") }
+    private static func refusal(_ text: String) -> StoreError { StoreError(.invalidRequest, "JWT keys: \(text)") }
 }

@@ -71,7 +71,7 @@ extension CachedStore: KeyValueStore {
             let first = revision > 0 ? revision : max(copy.revision, written) + 1
             guard first >= max(copy.hub.firstRevision, copy.compactRevision) else { return nil }
             return HubWatch(range: range, from: first, hub: copy.hub) { _, _ in
-                throw StoreError(.compacted, "the watch has fallen behind what is kept of the changes")
+                throw StoreError(.compacted, "the watcher is too slow: its revision has left the cache")
             }
         }
         if let watch { return StoreWatch(source: watch) }

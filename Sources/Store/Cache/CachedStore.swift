@@ -71,7 +71,7 @@ package final class CachedStore: Sendable {
                 for try await batch in watch { try self.state.withLock { try $0.copy?.take(batch) } }
             } catch {
                 if Task.isCancelled { break }
-                self.logger.warning("the copy of the store is begun anew", metadata: ["error": "\(error)"])
+                self.logger.warning("resyncing the etcd cache", metadata: ["error": "\(error)"])
             }
             self.drop()
             try? await ContinuousClock().sleep(for: Self.pauseAfterFailure)
@@ -85,7 +85,7 @@ package final class CachedStore: Sendable {
             defer { (state.copy, state.watch) = (nil, nil) }
             return state.copy
         }
-        copy?.hub.end(StoreError(.unavailable, "the store is not followed"))
+        copy?.hub.end(StoreError(.unavailable, "the etcd cache has lost its watch"))
     }
 
     /// Takes note of a write, which what is read from now on must show.

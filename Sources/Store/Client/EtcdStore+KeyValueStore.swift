@@ -118,7 +118,7 @@ extension EtcdStore: KeyValueStore {
             try await writer.write(Etcd.LeaseKeepAliveRequest { $0.id = id })
             try await writer.finish()
             guard let response = try await reader.next() else {
-                throw StoreError(.connection, "the server ended a keep-alive without an answer")
+                throw StoreError(.connection, "the server closed a lease keep-alive without a response")
             }
             guard response.ttl > 0 else { throw StoreError(.leaseNotFound, EtcdText.leaseNotFound) }
             return StoreLease(id: id, timeToLive: response.ttl)

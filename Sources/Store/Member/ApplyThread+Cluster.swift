@@ -14,7 +14,7 @@ extension ApplyThread {
     /// Members that the log does not know yet are left alone: one that joins is such a one until its own addition.
     func changeMembership(_ entry: LogEntry, in change: KeyspaceChange) throws -> [MemberRecord] {
         guard let decoded = MembershipChange(encoded: entry.data) else {
-            throw StoreError(.corrupt, "entry \(entry.index.rawValue) is no change of membership")
+            throw StoreError(.corrupt, "entry \(entry.index.rawValue) is not a configuration change")
         }
         let before = try change.membership()?.all ?? []
         try change.setMembership(decoded.membership)
@@ -48,7 +48,7 @@ extension ApplyThread {
         do {
             for (id, record) in records { try self.context.book.set(record, of: id) }
         } catch {
-            throw StoreError(.corrupt, "what is stored of a member is broken", cause: error)
+            throw StoreError(.corrupt, "a member record is corrupt", cause: error)
         }
         self.context.peers.update(self.context.book.members)
     }
@@ -65,7 +65,7 @@ extension ApplyThread {
             try self.checkpoints.takeNow()
             let view = try self.context.state.view()
             guard view.numbers.applied.index == index else {
-                throw StoreError(.corrupt, "a snapshot of entry \(index.rawValue) holds another state")
+                throw StoreError(.corrupt, "the snapshot at index \(index.rawValue) has another applied index")
             }
             try self.startOver(from: view)
             let records = try view.memberRecords()

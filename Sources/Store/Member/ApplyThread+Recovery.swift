@@ -20,7 +20,7 @@ extension ApplyThread {
             }
             if failure.code == .damaged {
                 if let count = try self.goRoundDamage(failure, in: waiting) { return count }
-                failure.message += "; the other members have it: remove this one, and add it again"
+                failure.message += "; the other members have the data: remove this one, and add it again"
             }
         } catch {
             // What it was about is what is told.

@@ -155,7 +155,7 @@ final class ApplyThread {
             }
             self.end(StoreError(.stopped, EtcdText.stopped))
         } catch {
-            self.context.logger.critical("state failed", metadata: ["error": "\(error)"])
+            self.context.logger.critical("apply loop failed", metadata: ["error": "\(error)"])
             self.end(error)
         }
         return false
@@ -192,9 +192,9 @@ final class ApplyThread {
     private func didStall() {
         self.context.status.update(isStateStalled: self.isStalled)
         if self.isStalled {
-            self.context.logger.error("no room for the state: writes wait for it")
+            self.context.logger.error("no space left for the database: writes are blocked")
         } else {
-            self.context.logger.notice("there is room for the state again")
+            self.context.logger.notice("database writes resumed")
         }
     }
 

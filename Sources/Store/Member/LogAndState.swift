@@ -25,7 +25,7 @@ struct LogAndState {
         }
         guard applied.index <= contents.lastIndex, applied.index >= contents.base.index else {
             let range = "\(contents.base.index.rawValue)...\(contents.lastIndex.rawValue)"
-            throw StoreError(.corrupt, "state stands at entry \(applied.index.rawValue), the log has \(range)")
+            throw StoreError(.corrupt, "the applied index is \(applied.index.rawValue), the WAL has \(range)")
         }
         self.contents = contents
     }

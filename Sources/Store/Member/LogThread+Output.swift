@@ -43,7 +43,10 @@ extension LogThread {
             if let sync { self.context.status.metrics.logSync.record(sync) }
         } catch  where StoreError(storage: error).isFullDisk {
             if self.unwritten == nil {
-                self.context.logger.error("no room for the log: writes wait for it", metadata: ["error": "\(error)"])
+                self.context.logger.error(
+                    "no space left for the WAL: writes are blocked",
+                    metadata: ["error": "\(error)"]
+                )
                 self.context.status.update(isLogStalled: true)
                 // They may be written one day. Nobody can wait for that.
                 for proposal in self.waiting.takeAll() {
@@ -56,7 +59,7 @@ extension LogThread {
             return false
         }
         guard self.unwritten != nil else { return true }
-        self.context.logger.notice("there is room for the log again")
+        self.context.logger.notice("WAL writes resumed")
         self.context.status.update(isLogStalled: false)
         self.unwritten = nil
         if let snapshot = ready.snapshot { self.context.snapshots.remove(snapshot) }

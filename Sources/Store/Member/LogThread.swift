@@ -116,12 +116,12 @@ final class LogThread {
             guard self.hasStopped else { return true }
             self.finish(StoreError(.stopped, EtcdText.stopped))
         } catch let error as StoreError {
-            self.context.logger.critical("log failed", metadata: ["error": "\(error)"])
+            self.context.logger.critical("WAL failed", metadata: ["error": "\(error)"])
             self.finish(error)
         } catch {
-            self.context.logger.critical("log failed", metadata: ["error": "\(error)"])
+            self.context.logger.critical("WAL failed", metadata: ["error": "\(error)"])
             let failure = StoreError(storage: error)
-            self.finish(StoreError(failure.code, "the log failed", cause: error))
+            self.finish(StoreError(failure.code, "the WAL failed", cause: error))
         }
         return false
     }

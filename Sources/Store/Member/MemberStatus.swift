@@ -42,7 +42,7 @@ final class MemberStatus: Sendable {
                 return StoreError(MVCCError(.corruptCluster, "states differ"))
             }
             guard self.isFull || self.hasSpaceAlarm, command.addsData else { return nil }
-            return StoreError(MVCCError(.noSpace, "a state is full"))
+            return StoreError(MVCCError(.noSpace, "database space exceeded"))
         }
 
         /// True if every acknowledged write is applied here. That holds for a sole member once it has applied an entry

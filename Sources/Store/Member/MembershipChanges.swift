@@ -69,7 +69,7 @@ struct MembershipChanges {
     /// An entry is committed: the members are now those that it names. Returns who waits for it to be applied.
     mutating func didCommit(_ entry: LogEntry) throws -> MembershipRequest? {
         guard let change = MembershipChange(encoded: entry.data) else {
-            throw StoreError(.corrupt, "entry \(entry.index.rawValue) is no change of membership")
+            throw StoreError(.corrupt, "entry \(entry.index.rawValue) is not a configuration change")
         }
         guard let context = try MembershipContext(change.context) else { return nil }
         self.members = context.members

@@ -48,7 +48,7 @@ struct OpenedMember {
         let advice = RecoveryAdvice(configuration: configuration, state: state)
         let (log, contents) = try advice.adding { try WriteAheadLog.open(logDisk, settings: settings) }
         if contents.tornBytes > 0 {
-            logger.info("cleared an interrupted write", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
+            logger.info("repaired a torn write in the WAL", metadata: ["store.log.bytes": "\(contents.tornBytes)"])
         }
         let directory = self.directory
         self.identity = try advice.adding { try Self.identify(in: directory, state, findings) }
@@ -72,7 +72,7 @@ struct OpenedMember {
             status: self.status,
             log: self.logInbox
         )
-        state.damage.handle { logger.critical("state is damaged", metadata: ["error": "\($0)"]) }
+        state.damage.handle { logger.critical("database is damaged", metadata: ["error": "\($0)"]) }
         self.snapshots = try SnapshotFiles(directory: "\(configuration.dataDirectory)/snapshots", state: self.state)
         self.network = configuration.cluster.map { [identity, book, snapshots, logInbox] cluster in
             let context = Peer.Context(
@@ -143,7 +143,7 @@ struct OpenedMember {
         let view = try state.view()
         if known != nil, try view.membership() != nil { return identity }
         guard view.numbers.applied.index == .zero || known != nil else {
-            throw StoreError(.corrupt, "\(directory.path) holds a state but not whose it is")
+            throw StoreError(.corrupt, "\(directory.path) holds a database but no member ID")
         }
         let change = try state.change()
         try (findings ?? .sole(identity)).note(in: change)

@@ -31,18 +31,18 @@ struct RecoveryAdvice {
         let known = (try? view?.membership())??.all.count
         let directory = self.configuration.dataDirectory
         if known ?? self.configuration.cluster?.initialMembers.count ?? 1 > 1 {
-            return "the other members have it all: run `etcdctl member remove` for this one and `etcdctl member add` "
+            return "the other members have the data: run `etcdctl member remove` for this one and `etcdctl member add` "
                 + "there, empty \(directory), and start with --initial-cluster-state existing"
         }
         if !self.configuration.forcesNewCluster, let numbers = view?.numbers, numbers.applied.index > .zero {
-            return "the state is whole up to entry \(numbers.applied.index.rawValue), revision "
+            return "the database is intact up to index \(numbers.applied.index.rawValue), revision "
                 + "\(numbers.currentRevision): to go on from there, and lose what may have been written after it, run "
                 + "once `\(self.configuration.startCommand) --force-new-cluster`"
         }
         let restore = "`martlet snapshot restore FILE --data-dir \(directory)`"
         let unfinished = "\(directory)/state/\(StateFile.unfinishedName)"
         return self.state?.hasUnfinished == true
-            ? "the state has lost its checkpoint: move \(directory) away, and with \(unfinished) there as FILE run "
+            ? "the database has lost its checkpoint: move \(directory) away, and with \(unfinished) there as FILE run "
                 + "\(restore.dropLast()) --skip-hash-check`"
             : "move \(directory) away, and restore a snapshot with \(restore)"
     }

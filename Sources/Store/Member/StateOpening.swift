@@ -19,13 +19,13 @@ struct StateOpening {
         } catch {
             guard error.isDamage else { throw error }
             if trustsMemory, let older = try self.openCheckpoint(disk) {
-                self.warn("state is damaged: it goes back to its checkpoint", error)
+                self.warn("database is damaged: restoring its checkpoint", error)
                 return older
             }
             guard try self.logHasEverything() else {
                 return try RecoveryAdvice(configuration: self.configuration, state: nil).adding { throw error }
             }
-            self.warn("state is damaged: it is made anew from the log", error)
+            self.warn("database is damaged: rebuilding it from the WAL", error)
             try StateFile.setAside(in: disk)
             return try self.open(disk, trustsMemory: trustsMemory)
         }

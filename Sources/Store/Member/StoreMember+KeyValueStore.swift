@@ -88,7 +88,7 @@ extension StoreMember: KeyValueStore {
     }
 
     package var writeObstacle: String? {
-        if self.status.isDiskFull { return "the disk is full: nothing is written until there is room" }
+        if self.status.isDiskFull { return "the disk is full: writes are blocked until space is freed" }
         // A damaged value stops nobody from writing.
         return self.status.alarms.all.first.map { "the alarm \($0.kind.name) is raised: see `etcdctl alarm list`" }
     }
@@ -167,7 +167,7 @@ extension StoreMember: KeyValueStore {
     /// Extracts the result of a keyspace operation.
     func operation(in result: CommandResult) throws(StoreError) -> OperationResult {
         guard case .operation(let result) = result else {
-            throw StoreError(.corrupt, "the log answered with another kind of result")
+            throw StoreError(.corrupt, "unexpected apply result type")
         }
         return result
     }
@@ -185,7 +185,7 @@ extension StoreMember: KeyValueStore {
         )
         let result = try await self.proposeOperation(.transaction(transaction))
         guard case .transaction(let succeeded, let results, let revision) = result else {
-            throw StoreError(.corrupt, "the log answered with another kind of result")
+            throw StoreError(.corrupt, "unexpected apply result type")
         }
         switch results.first {
         case .range(let found)? where !succeeded:

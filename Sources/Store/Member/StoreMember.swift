@@ -59,7 +59,9 @@ package final class StoreMember: Sendable {
             do {
                 return try StoreMember(configuration, findings, logger: logger)
             } catch let error as StoreError where error.isFullDisk {
-                if !isWaiting { logger.error("the store starts once there is room", metadata: ["error": "\(error)"]) }
+                if !isWaiting {
+                    logger.error("waiting for disk space to start the store", metadata: ["error": "\(error)"])
+                }
                 isWaiting = true
                 try await ContinuousClock().sleep(for: .seconds(1))
             }

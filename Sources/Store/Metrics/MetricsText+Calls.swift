@@ -7,7 +7,7 @@ extension MetricsText {
         let labelled = methods.map { ($0, Self.labels($0)) }
         self.add(
             "grpc_server_handled_total",
-            "Calls that ended, by their status.",
+            "Completed RPCs, by status.",
             labelled.flatMap { counts, labels in
                 GRPCCode.allCases.map { ("grpc_code=\"\($0.name)\",\(labels)", counts.handled($0)) }
             }
@@ -18,7 +18,7 @@ extension MetricsText {
             labelled.map { ($0.1, $0.0.received) }
         )
         self.add("grpc_server_msg_sent_total", "Messages sent.", labelled.map { ($0.1, $0.0.sent) })
-        self.add("grpc_server_started_total", "Calls that began.", labelled.map { ($0.1, $0.0.started) })
+        self.add("grpc_server_started_total", "Started RPCs.", labelled.map { ($0.1, $0.0.started) })
     }
 
     private static func labels(_ counts: GRPCMethodCounts) -> String {

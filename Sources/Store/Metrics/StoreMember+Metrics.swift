@@ -19,8 +19,8 @@ extension StoreMember {
         let values = self.status.now
         let metrics = self.status.metrics
         text.add("etcd_server_has_leader", .gauge, "Whether a leader is known.", isTrue: values.leader != nil)
-        text.add("etcd_server_is_leader", .gauge, "Whether this member leads.", isTrue: values.isLeader)
-        text.add("etcd_server_is_learner", .gauge, "Whether this member only learns.", isTrue: values.isLearner)
+        text.add("etcd_server_is_leader", .gauge, "1 if this member is the leader.", isTrue: values.isLeader)
+        text.add("etcd_server_is_learner", .gauge, "1 if this member is a learner.", isTrue: values.isLearner)
         text.add(
             "etcd_server_leader_changes_seen_total",
             .counter,
@@ -42,7 +42,7 @@ extension StoreMember {
         text.add(
             "etcd_server_proposals_pending",
             .gauge,
-            "Proposals of this member that are not decided.",
+            "Pending proposals of this member.",
             metrics.proposalsPending.load(ordering: .relaxed)
         )
         text.add(
@@ -51,7 +51,7 @@ extension StoreMember {
             "Proposals of this member that failed.",
             metrics.proposalsFailed.load(ordering: .relaxed)
         )
-        text.add("etcd_disk_wal_fsync_duration_seconds", "How long the log's disk took to sync.", metrics.logSync)
+        text.add("etcd_disk_wal_fsync_duration_seconds", "WAL fsync latency.", metrics.logSync)
         let version = EtcdMaintenanceService.version
         text.add("etcd_server_version", .gauge, "The version.", 1, labels: "{server_version=\"\(version)\"}")
         let clusterVersion = EtcdMaintenanceService.clusterVersion.split(separator: ".").prefix(2).joined(
@@ -60,7 +60,7 @@ extension StoreMember {
         text.add(
             "etcd_cluster_version",
             .gauge,
-            "The version on which the members agree.",
+            "The cluster version.",
             1,
             labels: "{cluster_version=\"\(clusterVersion)\"}"
         )
@@ -71,22 +71,22 @@ extension StoreMember {
     private func addState(to text: inout MetricsText) throws {
         let metrics = self.status.metrics
         let view = try self.view()
-        text.add("etcd_server_quota_backend_bytes", .gauge, "How large the state may be.", self.quotaBytes)
-        text.add("etcd_mvcc_db_total_size_in_bytes", .gauge, "The size of the state's file.", try self.state.size())
+        text.add("etcd_server_quota_backend_bytes", .gauge, "The backend quota.", self.quotaBytes)
+        text.add("etcd_mvcc_db_total_size_in_bytes", .gauge, "Size of the database file.", try self.state.size())
         text.add(
             "etcd_mvcc_db_total_size_in_use_in_bytes",
             .gauge,
-            "How much of the state's file holds something.",
+            "Size of the database in use.",
             try self.state.sizeInUse()
         )
         text.add(
             "etcd_disk_backend_commit_duration_seconds",
-            "How long a commit of the state took.",
+            "Backend commit latency.",
             metrics.stateCommit
         )
         text.add("etcd_debugging_mvcc_keys_total", .gauge, "Keys, deleted ones too.", try view.keyCount())
         text.add("etcd_debugging_mvcc_current_revision", .gauge, "The newest revision.", view.currentRevision)
-        text.add("etcd_debugging_mvcc_compact_revision", .gauge, "The oldest revision kept.", view.compactRevision)
+        text.add("etcd_debugging_mvcc_compact_revision", .gauge, "The compact revision.", view.compactRevision)
         text.add("etcd_mvcc_put_total", .counter, "Keys written.", metrics.puts.load(ordering: .relaxed))
         text.add("etcd_mvcc_delete_total", .counter, "Keys deleted.", metrics.deletes.load(ordering: .relaxed))
         text.add("etcd_mvcc_range_total", .counter, "Ranges read.", metrics.ranges.load(ordering: .relaxed))
@@ -116,9 +116,9 @@ extension StoreMember {
 
     private static func addProcess(to text: inout MetricsText) {
         guard let usage = ProcessUsage() else { return }
-        text.add("process_cpu_seconds_total", .counter, "Time on processors.", seconds: usage.cpuSeconds)
-        text.add("process_resident_memory_bytes", .gauge, "Memory that is resident.", usage.residentBytes)
-        text.add("process_virtual_memory_bytes", .gauge, "Memory that is mapped.", usage.virtualBytes)
+        text.add("process_cpu_seconds_total", .counter, "CPU time, in seconds.", seconds: usage.cpuSeconds)
+        text.add("process_resident_memory_bytes", .gauge, "Resident memory, in bytes.", usage.residentBytes)
+        text.add("process_virtual_memory_bytes", .gauge, "Virtual memory, in bytes.", usage.virtualBytes)
         text.add("process_start_time_seconds", .gauge, "When the process started.", seconds: usage.startSeconds)
     }
 }

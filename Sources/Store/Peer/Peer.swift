@@ -59,7 +59,7 @@ final class Peer: Sendable {
                 break
             } catch {
                 self.context.logger.debug(
-                    "peer lost",
+                    "lost connection to peer",
                     metadata: ["raft.peer": "\(self.id.rawValue)", "error": "\(error)"]
                 )
                 self.outgoing.clear()
@@ -132,7 +132,7 @@ final class Peer: Sendable {
             return try await call.reader.next() != nil
         } catch {
             self.context.logger.warning(
-                "snapshot not sent",
+                "failed to send snapshot",
                 metadata: ["raft.peer": "\(self.id.rawValue)", "error": "\(error)"]
             )
             return false

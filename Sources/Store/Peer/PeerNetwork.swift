@@ -76,7 +76,7 @@ final class PeerNetwork: PeerOutbox {
             before?.outgoing.close()
         } catch {
             self.context.logger.error(
-                "peer cannot be reached",
+                "peer is unreachable",
                 metadata: ["raft.peer": "\(text)", "error": "\(error)"]
             )
         }

@@ -64,7 +64,7 @@ struct PeerService: Sendable {
         for try await batch in batches {
             for message in batch.messages {
                 guard let message = RaftMessage(message) else {
-                    throw GRPCStatus(.invalidArgument, "not a message of raft")
+                    throw GRPCStatus(.invalidArgument, "invalid Raft message")
                 }
                 // One that missed its own removal learns of it here, and stops.
                 guard !self.member.book.isRemoved(message.from) else {
@@ -78,18 +78,18 @@ struct PeerService: Sendable {
 
     private func receive(_ chunks: RPCReader<StorePeer.SnapshotChunk>) async throws -> StorePeer.SnapshotAnswer {
         guard let announcement = try await chunks.next()?.announcement else {
-            throw GRPCStatus(.invalidArgument, "a snapshot without an announcement")
+            throw GRPCStatus(.invalidArgument, "snapshot stream without a Raft message")
         }
         let (path, file) = try self.member.snapshots.makeIncoming()
         do {
             try await Self.write(chunks, to: file)
             _ = try StateFile.examineCopy(at: path)
             guard let message = RaftMessage(announcement, snapshotPath: path), self.member.receive(message) else {
-                throw GRPCStatus(.invalidArgument, "not the announcement of a snapshot")
+                throw GRPCStatus(.invalidArgument, "not a Raft snapshot message")
             }
         } catch {
             self.member.snapshots.remove(path: path)
-            self.logger.warning("snapshot not received", metadata: ["error": "\(error)"])
+            self.logger.warning("failed to receive snapshot", metadata: ["error": "\(error)"])
             throw error
         }
         return StorePeer.SnapshotAnswer()
@@ -100,7 +100,7 @@ struct PeerService: Sendable {
         var offset = 0
         var expected: UInt32?
         for try await chunk in chunks {
-            guard expected == nil else { throw GRPCStatus(.dataLoss, "a snapshot goes on after its end") }
+            guard expected == nil else { throw GRPCStatus(.dataLoss, "trailing data after the snapshot") }
             checksum.add(chunk.data)
             try file.write(chunk.data, at: offset)
             offset += chunk.data.count
@@ -108,7 +108,7 @@ struct PeerService: Sendable {
         }
         // A copy of a state has pages, so its checksum is never that of nothing.
         guard let expected, expected == checksum.value else {
-            throw GRPCStatus(.dataLoss, "a snapshot does not match its checksum")
+            throw GRPCStatus(.dataLoss, "snapshot checksum mismatch")
         }
     }
 }

@@ -153,7 +153,7 @@ extension StoreMember {
         withExtendedLifetime(view) {
             frame.append(count: count) { values.write(first: count, into: $0) }
         }
-        guard view.isIntact else { throw StoreError(.corrupt, "the disk does not give the values back") }
+        guard view.isIntact else { throw StoreError(.corrupt, "failed to read values from the database") }
         frame.append(tail.bytes)
         return .whole(frame.finish())
     }

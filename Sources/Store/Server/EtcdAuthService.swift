@@ -192,7 +192,7 @@ struct EtcdAuthService: Sendable {
         // The system's generator is one for secrets.
         let random = String((0..<16).compactMap { _ in letters.randomElement() })
         guard case .authenticated(_, let token) = try await self.member.propose(.authenticate(stamp, token: random))
-        else { throw StoreError(.corrupt, "the log answered with another kind of result") }
+        else { throw StoreError(.corrupt, "unexpected apply result type") }
         return token
     }
 }

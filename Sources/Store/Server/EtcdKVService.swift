@@ -89,7 +89,7 @@ struct EtcdKVService: Sendable {
     private func finish(_ call: GRPCDirectCall, _ answer: Result<CommandResult, StoreError>) {
         switch answer {
         case .success(.operation(let result)): call.finish(with: self.member.framed(result))
-        case .success: call.fail(StoreError(.corrupt, "the log answered with another kind of result"))
+        case .success: call.fail(StoreError(.corrupt, "unexpected apply result type"))
         case .failure(let error): call.fail(error)
         }
     }

@@ -81,7 +81,7 @@ struct EtcdMaintenanceService: Sendable {
 
     private func change(_ change: AlarmChange) async throws -> [Alarm] {
         guard case .alarmsChanged(let alarms) = try await self.member.propose(.alarm(change)) else {
-            throw StoreError(.corrupt, "the log answered with another kind of result")
+            throw StoreError(.corrupt, "unexpected apply result type")
         }
         return alarms
     }

@@ -103,11 +103,11 @@ package final class StoreServer: Sendable {
                 if !configuration.listenToPeers.isEmpty {
                     let peers = try Self.makePeerServer(configuration, member: member, logger: logger)
                     let addresses = try await peers.bind()
-                    logger.info("store listens to peers", metadata: ["store.addresses": "\(addresses)"])
-                    group.addPart("peers' server") { try await peers.run() }
-                    group.addPart("lines to peers") { await member.runPeers() }
+                    logger.info("serving peer traffic", metadata: ["store.addresses": "\(addresses)"])
+                    group.addPart("peer server") { try await peers.run() }
+                    group.addPart("peer transport") { await member.runPeers() }
                 }
-                group.addPart("clients' server") { try await Self.serve(configuration, member: member, logger: logger) }
+                group.addPart("client server") { try await Self.serve(configuration, member: member, logger: logger) }
                 group.addPart("member") { try await member.waitForEnd() }
                 try await group.next()
             }
@@ -122,7 +122,7 @@ package final class StoreServer: Sendable {
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
         let server = try StoreServer(configuration, member: member, logger: logger)
         let addresses = try await server.bind()
-        logger.info("store serves", metadata: ["store.addresses": "\(addresses)"])
+        logger.info("serving client traffic", metadata: ["store.addresses": "\(addresses)"])
         try await server.run()
     }
 

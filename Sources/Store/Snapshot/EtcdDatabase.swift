@@ -89,7 +89,7 @@ struct EtcdDatabase {
         // A compaction at 0 was never asked for, though etcd may store it.
         if value.count >= 8, value.bigEndian64(at: 0) == 0 { return 0 }
         guard let key = EtcdRevisionKey(value) else {
-            throw SnapshotError(.damaged, "\(self.file.path): a compact revision is broken")
+            throw SnapshotError(.damaged, "\(self.file.path): a compact revision is corrupt")
         }
         return key.revision.main
     }

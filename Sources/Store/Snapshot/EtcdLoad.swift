@@ -64,7 +64,7 @@ final class EtcdLoad {
 
     private func addRecord(_ key: Span<UInt8>, _ value: Span<UInt8>) throws {
         guard let stored = EtcdRevisionKey(key) else {
-            throw self.damage("key \(self.records + 1) in bucket \"key\" is no revision")
+            throw self.damage("key \(self.records + 1) in bucket \"key\" is not a revision")
         }
         let revision = stored.revision
         guard var keyValue = KeyValue(encoded: value), !keyValue.key.isEmpty else {
@@ -80,8 +80,8 @@ final class EtcdLoad {
                 keyValue.createRevision <= revision.main
             else {
                 throw self.damage(
-                    "revision \(revision.main).\(revision.sub) says it is change \(keyValue.version) of its key, "
-                        + "of revision \(keyValue.modRevision), created at \(keyValue.createRevision)"
+                    "revision \(revision.main).\(revision.sub) claims version \(keyValue.version) of its key, "
+                        + "mod revision \(keyValue.modRevision), create revision \(keyValue.createRevision)"
                 )
             }
         }
@@ -141,7 +141,7 @@ final class EtcdLoad {
         let path = self.database.file.path
         return SnapshotError(
             .unsupported,
-            "\(path): \(what) can not be kept, only left behind with all users and roles"
+            "\(path): \(what) cannot be restored, only dropped with all users and roles"
         )
     }
 

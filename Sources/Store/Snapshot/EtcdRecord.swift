@@ -9,7 +9,7 @@ struct EtcdRecord {
     /// The key that was changed.
     func userKey() throws(MVCCError) -> [UInt8] {
         guard let value = KeyValue(encoded: self.value.span) else {
-            throw MVCCError(.corrupt, "a stored record is broken")
+            throw MVCCError(.corrupt, "a stored record is corrupt")
         }
         return value.key
     }

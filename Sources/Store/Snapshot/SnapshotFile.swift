@@ -29,7 +29,7 @@ struct SnapshotFile: Sendable {
             throw StoreError(storage: error)
         }
         guard bytes.count == min(count, self.size - offset) else {
-            throw StoreError(.inputOutput, "the snapshot's file is cut off")
+            throw StoreError(.inputOutput, "the snapshot's file is truncated")
         }
         return bytes
     }

@@ -34,7 +34,7 @@ package struct SnapshotStatus: Hashable, Sendable {
                 status.totalKeys += 1
                 guard name == EtcdBucket.key else { return }
                 guard let revision = EtcdRevisionKey(key) else {
-                    throw SnapshotError(.damaged, "key \(status.totalKeys) is no revision")
+                    throw SnapshotError(.damaged, "key \(status.totalKeys) is not a revision")
                 }
                 status.revision = revision.revision.main
             }

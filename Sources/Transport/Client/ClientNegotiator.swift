@@ -34,7 +34,7 @@ final class ClientNegotiator: ChannelInboundHandler, RemovableChannelHandler {
         let promise = self.promise
         let timeout = TimeAmount(self.options.connectTimeout)
         self.timer = context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
-            promise.fail(TransportError(.connectFailed, "negotiate a connection in time"))
+            promise.fail(TransportError(.connectFailed, "negotiate a connection: timed out"))
             bound.value.close(promise: nil)
         }
         if context.channel.isActive { self.active(context) }

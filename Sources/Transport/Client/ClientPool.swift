@@ -91,7 +91,7 @@ final class ClientPool: Sendable {
         }
         let timer = timeout.map { timeout in
             TransportLoops.shared.next().scheduleTask(in: TimeAmount(timeout)) {
-                self.cancel(id, TransportError(.timedOut, "await a connection in time"))
+                self.cancel(id, TransportError(.timedOut, "await a connection: timed out"))
             }
         }
         defer { timer?.cancel() }

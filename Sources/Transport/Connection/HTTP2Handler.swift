@@ -458,6 +458,6 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     private static func error(for code: HTTP2ErrorCode) -> TransportError {
         code == .refusedStream
             ? TransportError(.refused, "request refused by the peer", resetCode: code.rawValue)
-            : TransportError(.streamReset, "stream ended with code \(code.rawValue)", resetCode: code.rawValue)
+            : TransportError(.streamReset, "stream reset with code \(code.rawValue)", resetCode: code.rawValue)
     }
 }

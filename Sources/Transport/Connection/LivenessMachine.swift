@@ -21,9 +21,9 @@ struct LivenessMachine {
     }
 
     enum Reason: String {
-        case noHead = "no request in time"
+        case noHead = "request header timeout"
         case idle = "idle"
-        case dead = "no answer to a ping"
+        case dead = "ping timeout"
     }
 
     /// The timer delay tolerated on a machine that is merely busy.

@@ -240,7 +240,7 @@ final class Exchange: Sendable {
         if self.isServer {
             self.cancelTask()
         } else {
-            self.abandon(TransportError(.timedOut, "await a response in time"))
+            self.abandon(TransportError(.timedOut, "await a response: timed out"))
         }
     }
 

@@ -96,7 +96,7 @@ final class ConnectionRegistry: Sendable {
                 return (dropped.compactMap { state.channels[$0] }, isTooMuch)
             }
             for channel in channels {
-                self.logger.warning("connection dropped: too much is sent to it that its peer does not read")
+                self.logger.warning("connection dropped: slow reader, write buffer limit exceeded")
                 channel.eventLoop.execute { channel.abort() }
             }
             if goesOn { self.scheduleTick() }

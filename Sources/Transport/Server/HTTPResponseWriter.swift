@@ -57,7 +57,7 @@ package final class HTTPResponseWriter: Sendable {
 
     /// Breaks the response off: HTTP/2 resets the stream, HTTP/1.1 closes the connection.
     package func reset() {
-        self.exchange.reset(code: 2, error: TransportError(.streamReset, "response given up by its handler"))
+        self.exchange.reset(code: 2, error: TransportError(.streamReset, "response aborted by its handler"))
     }
 
     /// Cancels the handler's task after `timeout`, unless the response is complete before.

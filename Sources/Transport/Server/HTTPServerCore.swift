@@ -101,7 +101,7 @@ final class HTTPServerCore: Sendable {
     /// Prepares an accepted connection. On its event loop.
     private func accept(_ channel: any Channel) throws {
         guard self.connections.add(channel) else {
-            self.logger.debug("connection refused: too many, or shutting down")
+            self.logger.debug("connection refused: limit reached, or shutting down")
             channel.close(promise: nil)
             return
         }
@@ -167,7 +167,7 @@ final class HTTPServerCore: Sendable {
         }
         let logger = self.logger
         let deadline = TransportLoops.shared.next().scheduleTask(in: TimeAmount(self.limits.drainTimeout)) {
-            logger.debug("connections closed before their requests ended")
+            logger.debug("closed connections with requests in flight")
             for channel in channels { channel.close(promise: nil) }
         }
         await self.connections.waitUntilEmpty()

@@ -37,7 +37,7 @@ package enum WebSocketUpgrade {
             )
         }
         guard let key = headers.first("sec-websocket-key"), WebSocketHandshake.isKey(key) else {
-            throw Refusal(status: 400, message: "Sec-WebSocket-Key is missing or no key")
+            throw Refusal(status: 400, message: "Sec-WebSocket-Key is missing or invalid")
         }
         var answer: HTTPHeaders = [
             "upgrade": "websocket", "connection": "Upgrade",

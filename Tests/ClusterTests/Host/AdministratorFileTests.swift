@@ -30,6 +30,6 @@ struct AdministratorFileTests {
         #expect(others?.message.contains("holds other clusters (production)") == true)
         try "dear diary".write(toFile: self.path, atomically: true, encoding: .utf8)
         let text = #expect(throws: BootstrapError.self) { try file.checkIsReplaceable() }
-        #expect(text?.message.contains("is no kubeconfig") == true)
+        #expect(text?.message.contains("is not a kubeconfig") == true)
     }
 }

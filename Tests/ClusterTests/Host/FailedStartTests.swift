@@ -27,9 +27,9 @@ struct FailedStartTests {
         let port = "port 6443 is taken by busybox (process N)"
         for (section, text) in [
             ("shim", shim), ("port", "\(port): end it, or choose another with --secure-port"), ("alone", port),
-            ("address", "--node-ip: 192.0.2.77 is no address of this machine"),
+            ("address", "--node-ip: 192.0.2.77 is not an address of this machine"),
             ("disk", "/small/store is full: 20 MiB are free, and 64 are needed"),
-            ("kubeconfig", "/diary is no kubeconfig: move it away"),
+            ("kubeconfig", "/diary is not a kubeconfig: move it away"),
             ("directory", "/home holds what is not Martlet's (thesis)"),
         ] {
             #expect(output[section]?.contains(text) == true, "== \(section)\n\(output[section] ?? "")")

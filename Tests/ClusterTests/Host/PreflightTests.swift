@@ -28,7 +28,7 @@ struct PreflightTests {
         #expect(
             problems == [
                 "port 6443 is taken by nginx (process 123): end it, or choose another with --secure-port",
-                "--node-ip: 192.0.2.1 is no address of this machine",
+                "--node-ip: 192.0.2.1 is not an address of this machine",
             ]
         )
     }

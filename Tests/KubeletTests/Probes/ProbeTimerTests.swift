@@ -11,7 +11,7 @@ struct ProbeTimerTests {
     ]) func onlyFailuresThatAreNoticedInTimeCount(elapsed: Duration, counts: Bool) {
         let start = Instant(nanosecondsSinceEpoch: 0)
         let timer = ProbeTimer(timeout: .seconds(1), slack: .milliseconds(100), startedAt: start)
-        let excused = ProbeOutcome.error("the kubelet itself was held up: no answer")
+        let excused = ProbeOutcome.error("the kubelet itself was stalled: no answer")
         #expect(timer.judge(.failure("no answer"), now: start + elapsed) == (counts ? .failure("no answer") : excused))
         #expect(timer.judge(.success, now: start + elapsed) == .success)
     }

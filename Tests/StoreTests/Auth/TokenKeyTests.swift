@@ -94,26 +94,26 @@ import Wire
             (.es256, "", one.privateKeyPEM, "pub-key is not in PEM"),
             (
                 .es384, one.certificatePEM, nil,
-                "pub-key is no key on the curve P-384 for ES384, but: CERTIFICATE"
+                "pub-key is not a valid key on the curve P-384 for ES384, found: CERTIFICATE"
             ),
             (
                 .rs256, one.certificatePEM, nil,
-                "pub-key is no RSA key of 2048 bits or more for RS256, but: CERTIFICATE"
+                "pub-key is not a valid RSA key of 2048 bits or more for RS256, found: CERTIFICATE"
             ),
             (
                 .es256, nil, one.certificatePEM,
-                "priv-key is no key on the curve P-256 for ES256, but: CERTIFICATE"
+                "priv-key is not a valid key on the curve P-256 for ES256, found: CERTIFICATE"
             ),
             (
                 .edDSA, nil, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----",
-                "priv-key is no Ed25519 key for EdDSA, but: PRIVATE KEY"
+                "priv-key is not a valid Ed25519 key for EdDSA, found: PRIVATE KEY"
             ),
         ]
         for bad in cases {
             let error = await #expect(throws: StoreError.self) {
                 try await Self.tokens(bad.method, bad.publicKey, bad.privateKey)
             }
-            #expect(error?.message == "keys of tokens: " + bad.text)
+            #expect(error?.message == "JWT keys: " + bad.text)
         }
     }
 }

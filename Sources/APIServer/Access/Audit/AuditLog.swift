@@ -54,7 +54,7 @@ final class AuditLog: Sendable {
         switch action {
         case .none: return
         case .schedule: self.queue.async { self.drain() }
-        case .complain: self.logger.error("audit log is too slow: events are dropped")
+        case .complain: self.logger.error("audit buffer is full: dropping events")
         }
     }
 
@@ -100,7 +100,7 @@ final class AuditLog: Sendable {
                 return state.lost
             }
             guard lost > 0 else { return }
-            self.logger.notice("audit log is written again", metadata: ["lost": "\(lost)"])
+            self.logger.notice("audit log writes resumed", metadata: ["lost": "\(lost)"])
         } catch {
             let isFirst = self.state.withLock { state in
                 state.waitingBytes -= bytes.count
@@ -109,7 +109,7 @@ final class AuditLog: Sendable {
                 return state.lost == 0
             }
             guard isFirst else { return }
-            self.logger.error("audit log cannot be written; events are lost", metadata: ["error": "\(error)"])
+            self.logger.error("failed to write audit log: dropping events", metadata: ["error": "\(error)"])
         }
     }
 }

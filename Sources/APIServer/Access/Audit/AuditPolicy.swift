@@ -56,7 +56,9 @@ struct AuditPolicy: Sendable {
         guard !policy.rules.isEmpty else { throw AuditError(description: "audit policy: it has no rules") }
         for (index, rule) in policy.rules.enumerated() {
             guard AuditLevel(rawValue: rule.level) != nil else {
-                throw AuditError(description: "audit policy: rules[\(index)].level: \"\(rule.level)\" is no level")
+                throw AuditError(
+                    description: "audit policy: rules[\(index)].level: unsupported level \"\(rule.level)\""
+                )
             }
             guard rule.nonResourceURLs.isEmpty || (rule.resources.isEmpty && rule.namespaces.isEmpty) else {
                 throw AuditError(
@@ -67,7 +69,7 @@ struct AuditPolicy: Sendable {
         }
         for stage in policy.omitStages + policy.rules.flatMap(\.omitStages)
         where AuditStage(rawValue: stage) == nil {
-            throw AuditError(description: "audit policy: \"\(stage)\" is no stage")
+            throw AuditError(description: "audit policy: unsupported stage \"\(stage)\"")
         }
     }
 

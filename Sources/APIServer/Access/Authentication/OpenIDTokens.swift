@@ -131,7 +131,7 @@ final class OpenIDTokens: TokenVerifier {
         let base = self.issuer.url.hasSuffix("/") ? String(self.issuer.url.dropLast()) : self.issuer.url
         let document = try await self.get(self.issuer.discoveryURL ?? base + "/.well-known/openid-configuration")
         guard document["issuer"]?.string == self.issuer.url, let place = document["jwks_uri"]?.string else {
-            throw StatusError.internalError("the discovery document of \(self.issuer.url) is of another issuer")
+            throw StatusError.internalError("OIDC discovery for \(self.issuer.url): issuer mismatch")
         }
         return try await OpenIDKeys(json: Self.withAlgorithms(try await self.get(place)))
     }

@@ -16,7 +16,7 @@ package struct StaticTokens: TokenVerifier {
                 throw StatusError.internalError("token file, line \(number + 1): expected at least 3 columns")
             }
             guard users[fields[0]] == nil else {
-                throw StatusError.internalError("token file, line \(number + 1): the token is there already")
+                throw StatusError.internalError("token file, line \(number + 1): duplicate token")
             }
             let groups = fields.count > 3 ? fields[3].split(separator: ",").map(String.init) : []
             users[fields[0]] = User(name: fields[1], uid: fields[2], groups: groups)

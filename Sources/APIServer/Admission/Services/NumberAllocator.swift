@@ -85,7 +85,7 @@ struct NumberAllocator: Sendable {
             case .conflict(let current, _): known = current
             }
         }
-        throw StatusError.internalError("the range \(self.range) is changed by too many at once")
+        throw StatusError.internalError("too many conflicts while updating the range allocation \(self.range)")
     }
 
     private func bitmap(of value: StoredValue?) throws -> NumberBitmap {

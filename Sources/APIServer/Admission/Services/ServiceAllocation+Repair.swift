@@ -23,7 +23,10 @@ extension ServiceAllocation {
                 try await self.portAllocator.repair(held.ports, &leaked.ports)
             } catch {
                 guard !Task.isCancelled else { return }
-                logger.warning("addresses and ports of services not compared", metadata: [LogKey.error: "\(error)"])
+                logger.warning(
+                    "failed to repair ClusterIP and NodePort allocations",
+                    metadata: [LogKey.error: "\(error)"]
+                )
             }
         }
     }

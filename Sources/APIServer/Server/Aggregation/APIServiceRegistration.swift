@@ -58,7 +58,7 @@ struct APIServiceRegistration: Sendable {
             } catch {
                 if Task.isCancelled { return }
                 self.service.logger.warning(
-                    "custom resources not announced as API services",
+                    "failed to register APIServices for CRDs",
                     metadata: [LogKey.error: "\(error)"]
                 )
                 changed.yield()

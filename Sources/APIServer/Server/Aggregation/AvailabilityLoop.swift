@@ -37,7 +37,7 @@ struct AvailabilityLoop: Sendable {
                 pause = isWell || isChanged ? Self.pause.first : min(pause * 2, Self.pause.last)
             } catch {
                 if Task.isCancelled { return }
-                self.warn("availability of API services not looked after", error)
+                self.warn("APIService availability controller failed", error)
                 try? await self.service.clock.sleep(for: .seconds(1))
             }
         }
@@ -103,7 +103,7 @@ struct AvailabilityLoop: Sendable {
             return true
         } catch {
             if service.spec.service != nil { self.markStale(service) }
-            self.warn("API service not looked after", error, name: service.metadata.name)
+            self.warn("failed to sync APIService", error, name: service.metadata.name)
             return false
         }
     }

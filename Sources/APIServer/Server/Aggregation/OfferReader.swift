@@ -38,7 +38,7 @@ struct OfferReader: Sendable {
         }
         let single = try await self.servers.get(try await self.servers.peer(of: service, path: service.path))
         guard single.status == 200 else {
-            throw StatusError.serviceUnavailable("discovery of \(service.path) was answered with \(single.status)")
+            throw StatusError.serviceUnavailable("discovery of \(service.path) returned status \(single.status)")
         }
         let list = try MetaV1.APIResourceList(json: single.bytes)
         return RemoteVersion.Offer(resources: Self.converted(list.resources, service.spec))

@@ -60,7 +60,7 @@ struct ClusterBootstrap: Sendable {
                     settled[place] = generation
                 } catch {
                     if Task.isCancelled { return }
-                    logger.warning("the cluster's own objects could not be kept", metadata: [LogKey.error: "\(error)"])
+                    logger.warning("failed to reconcile bootstrap objects", metadata: [LogKey.error: "\(error)"])
                 }
             }
         }

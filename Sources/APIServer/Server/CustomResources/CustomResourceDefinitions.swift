@@ -116,7 +116,7 @@ final class CustomResourceDefinitions: Sendable {
                 continue
             } catch {
                 self.service.logger.warning(
-                    "definition not brought up to date",
+                    "failed to sync CRD",
                     metadata: ["name": "\(definition.metadata.name)", LogKey.error: "\(error)"]
                 )
                 self.changed.yield()

@@ -12,25 +12,25 @@ enum FlowMetrics {
         writer.add(
             prefix + "current_executing_requests",
             .gauge,
-            "Requests that run, by priority level.",
+            "Executing requests, by priority level.",
             snapshot.levels.map { (ofLevel($0.key), $0.value.running) }
         )
         writer.add(
             prefix + "current_executing_seats",
             .gauge,
-            "Seats that are taken, by priority level.",
+            "Occupied seats, by priority level.",
             snapshot.levels.map { (ofLevel($0.key), $0.value.usedSeats) }
         )
         writer.add(
             prefix + "current_inqueue_requests",
             .gauge,
-            "Requests that wait, by priority level.",
+            "Queued requests, by priority level.",
             limited.map { (ofLevel($0.key), $0.value.queues.waitingCount) }
         )
         writer.add(
             prefix + "dispatched_requests_total",
             .counter,
-            "Requests that began to run.",
+            "Dispatched requests.",
             snapshot.statistics.dispatched.map { (Self.labels($0.key), $0.value) }
         )
         writer.add(
@@ -42,7 +42,7 @@ enum FlowMetrics {
         writer.add(
             prefix + "rejected_requests_total",
             .counter,
-            "Requests that were refused.",
+            "Rejected requests.",
             snapshot.statistics.refused.flatMap { key, reasons in
                 reasons.map { (Self.labels(key) + "," + MetricsWriter.label("reason", $0.key), $0.value) }
             }

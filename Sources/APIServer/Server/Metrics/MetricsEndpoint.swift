@@ -49,7 +49,7 @@ struct MetricsEndpoint: Sendable {
         writer.add(
             "kubernetes_build_info",
             .gauge,
-            "Which version this is.",
+            "Build information.",
             [
                 (
                     labels.map { key, value in
@@ -60,9 +60,9 @@ struct MetricsEndpoint: Sendable {
             ]
         )
         guard let usage = ProcessUsage() else { return }
-        writer.add("process_cpu_seconds_total", .counter, "Time on processors.", usage.cpuSeconds)
-        writer.add("process_resident_memory_bytes", .gauge, "Memory that is resident.", usage.residentBytes)
-        writer.add("process_start_time_seconds", .gauge, "When the process began, since 1970.", usage.startSeconds)
+        writer.add("process_cpu_seconds_total", .counter, "CPU time, in seconds.", usage.cpuSeconds)
+        writer.add("process_resident_memory_bytes", .gauge, "Resident memory, in bytes.", usage.residentBytes)
+        writer.add("process_start_time_seconds", .gauge, "Start time, in Unix seconds.", usage.startSeconds)
         writer.add("process_virtual_memory_bytes", .gauge, "Address space.", usage.virtualBytes)
     }
 }

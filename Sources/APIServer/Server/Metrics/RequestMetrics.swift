@@ -111,7 +111,7 @@ final class RequestMetrics: Sendable {
         writer.add(
             "apiserver_current_inflight_requests",
             .gauge,
-            "Requests that are being answered, but for those that go on for long.",
+            "Requests in flight, except long-running ones.",
             [(true, "mutating"), (false, "readOnly")].map {
                 (MetricsWriter.label("request_kind", $0.1), state.inflight[$0.0] ?? 0)
             }
@@ -124,7 +124,7 @@ final class RequestMetrics: Sendable {
         )
         writer.add(
             "apiserver_request_duration_seconds",
-            "How long requests took, but for those that go on for long.",
+            "Request latency, except for long-running requests.",
             state.durations.map { ($0.key.text(), $0.value) }
         )
         writer.add(
@@ -135,7 +135,7 @@ final class RequestMetrics: Sendable {
         )
         writer.add(
             "apiserver_response_sizes",
-            "Bytes of the answers to reads.",
+            "Response sizes of reads, in bytes.",
             state.sizes.map { ($0.key.text(dryRun: false), $0.value) }
         )
     }

@@ -28,7 +28,7 @@ extension ResourceService {
                 }
             }
         }
-        throw StatusError.internalError("the object was neither there nor absent")
+        throw StatusError.internalError("too many conflicts with concurrent creates and deletes")
     }
 
     private func create(applying patch: ApplyPatch, _ call: ResourceCall) async throws -> Message {

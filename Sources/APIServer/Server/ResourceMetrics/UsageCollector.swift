@@ -85,7 +85,7 @@ final class UsageCollector: Sendable {
             let isNews = self.state.withLock { $0.rounds.note(nil, of: name) }
             if isNews, !Task.isCancelled {
                 self.logger.warning(
-                    "kubelet does not say what its node uses",
+                    "failed to scrape kubelet resource metrics",
                     metadata: [LogKey.node: "\(name)", LogKey.error: "\(error)"]
                 )
             }
@@ -99,7 +99,7 @@ final class UsageCollector: Sendable {
         let answer = try await client.execute(HTTPRequestHead(method: "GET", path: Self.path), timeout: Self.timeout)
         let body = try await answer.body.collect(upTo: Self.answerBytesMax)
         guard answer.status == 200 else {
-            throw StatusError.serviceUnavailable("\(Self.path) was answered with \(answer.status)")
+            throw StatusError.serviceUnavailable("\(Self.path) returned status \(answer.status)")
         }
         return KubeletReading(String(buffer: body), at: time)
     }

@@ -47,7 +47,7 @@ struct HTTPAPIHandler: HTTPHandler {
         } catch {
             // The peer is gone, does not read, or the stream can no longer be completed: the transport ends it.
             self.logger.debug(
-                "response broken off",
+                "response aborted",
                 metadata: [LogKey.path: "\(apiRequest.info.path)", LogKey.error: "\(error)"]
             )
             response.reset()
@@ -109,7 +109,7 @@ struct HTTPAPIHandler: HTTPHandler {
         var answer = answer
         answer.headers = self.headers(of: answer)
         switch answer.body {
-        case .forwarded: throw TransportError(.misuse, "a forwarded exchange is no answer")
+        case .forwarded: throw TransportError(.misuse, "a proxied exchange cannot be sent as a response")
         case .whole(let bytes):
             var (bytes, headers) = (bytes, answer.headers)
             if ContentCoding.compresses(request, bytes: bytes.readableBytes) {

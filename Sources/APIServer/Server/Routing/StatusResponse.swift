@@ -56,7 +56,7 @@ enum StatusResponse {
         case .futureRevision: .timeout("Too large resource version", retryAfterSeconds: 1)
         // As Kubernetes passes etcd's word on, without a reason.
         case .requestTooLarge: StatusError(.unknown, "etcdserver: request is too large")
-        case .tooManyRequests: .tooManyRequests("the store has too many requests waiting", retryAfterSeconds: 1)
+        case .tooManyRequests: .tooManyRequests("the store has too many pending requests", retryAfterSeconds: 1)
         case .unavailable, .notLeader, .stopped, .connection, .unhealthy: .serviceUnavailable(error.message)
         case .noSpace: .internalError("the store is full: \(error.message)")
         case .badTransferee, .memberExists, .peerURLExists, .memberNotFound, .memberNotLearner, .learnerNotReady,

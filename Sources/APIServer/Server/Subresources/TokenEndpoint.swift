@@ -18,7 +18,7 @@ struct TokenEndpoint: Sendable {
 
     func issue(_ request: AuthenticationV1.TokenRequest, _ call: ResourceCall) async throws -> Message {
         guard let key = self.key else {
-            throw StatusError.internalError("this server has no key to sign tokens with")
+            throw StatusError.internalError("no service account signing key is configured")
         }
         let stored = self.service.stored
         guard

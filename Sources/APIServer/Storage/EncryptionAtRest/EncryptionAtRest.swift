@@ -128,13 +128,13 @@ final class EncryptionAtRest: Sendable {
         for await _ in self.changes {
             do {
                 let count = try await self.rewriteStale(store)
-                if count > 0 { self.logger.info("stored values encrypted anew", metadata: ["count": "\(count)"]) }
+                if count > 0 { self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"]) }
                 failure = nil
             } catch {
                 // The same failure is told once, not every few seconds.
                 let text = "\(error)"
                 if text != failure, !Task.isCancelled {
-                    self.logger.error("encryption at rest", metadata: [LogKey.error: "\(text)"])
+                    self.logger.error("failed to re-encrypt stored values", metadata: [LogKey.error: "\(text)"])
                 }
                 failure = text
                 try? await self.clock.sleep(for: Self.pause)
@@ -150,7 +150,10 @@ final class EncryptionAtRest: Sendable {
         defer {
             if let first = closed.first {
                 let metadata: Logger.Metadata = ["count": "\(closed.count)", LogKey.error: "\(first)"]
-                self.logger.error("stored values that no key opens: they can only be deleted", metadata: metadata)
+                self.logger.error(
+                    "stored values cannot be decrypted with any key: they can only be deleted",
+                    metadata: metadata
+                )
             }
         }
         for entry in self.rules.entries {

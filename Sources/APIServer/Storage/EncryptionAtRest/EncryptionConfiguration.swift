@@ -28,7 +28,7 @@ struct EncryptionConfiguration: Sendable {
             throw EncryptionError("\(error)")
         }
         guard file["kind"] == "EncryptionConfiguration", file["apiVersion"] == "apiserver.config.k8s.io/v1" else {
-            throw EncryptionError("the file is no EncryptionConfiguration of apiserver.config.k8s.io/v1")
+            throw EncryptionError("the file is not an EncryptionConfiguration of apiserver.config.k8s.io/v1")
         }
         guard let entries = file["resources"]?.array, !entries.isEmpty else {
             throw EncryptionError(field: "resources", "Required value: must be non-empty")

@@ -21,7 +21,7 @@ protocol ValueSealer: Sendable {
 extension ValueSealer {
     func open(_ value: [UInt8], context: [UInt8]) async throws -> [UInt8] {
         guard let opened = try self.openAtOnce(value, context: context) else {
-            throw EncryptionError("the value takes help that there is none of")
+            throw EncryptionError("the provider cannot decrypt the value without a KMS plugin")
         }
         return opened
     }

@@ -29,7 +29,7 @@ struct ConfigurationFile {
     init(_ value: JSONValue, kind: String, versions: Set<String>) throws {
         guard value["kind"]?.string == kind, versions.contains(value["apiVersion"]?.string ?? "") else {
             let names = versions.sorted().joined(separator: ", ")
-            throw ConfigurationError(description: "the file is no \(kind) of \(names)")
+            throw ConfigurationError(description: "the file is not of kind \(kind) in \(names)")
         }
         self.root = ConfigurationField(path: "", value: value)
     }

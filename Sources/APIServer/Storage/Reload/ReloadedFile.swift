@@ -74,7 +74,7 @@ final class ReloadedFile: Sendable {
             }
             guard isNew else { return }
             let metadata: Logger.Metadata = [LogKey.path: "\(self.path)", LogKey.error: "\(error)"]
-            logger.error("configuration file not reloaded", metadata: metadata)
+            logger.error("failed to reload configuration file", metadata: metadata)
         }
     }
 

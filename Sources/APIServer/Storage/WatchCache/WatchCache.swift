@@ -41,7 +41,7 @@ final class WatchCache: Sendable {
                 try await self.follow()
             } catch {
                 if Task.isCancelled || self.isOver { break }
-                logger.warning("watch of the store broke", metadata: ["error": "\(error)"])
+                logger.warning("watch cache lost its store watch", metadata: ["error": "\(error)"])
             }
             if self.isOver { return }
             self.reset()

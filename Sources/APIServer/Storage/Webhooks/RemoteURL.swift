@@ -13,7 +13,7 @@ struct RemoteURL: Hashable, Sendable {
     init(_ text: String) throws {
         let parts = text.split(separator: "://", maxSplits: 1).map(String.init)
         guard parts.count == 2, parts[0] == "https" || parts[0] == "http" else {
-            throw StatusError.internalError("\"\(text)\" is no URL of an HTTP server")
+            throw StatusError.internalError("\"\(text)\" is not an HTTP or HTTPS URL")
         }
         self.isSecure = parts[0] == "https"
         let authority = parts[1].prefix { $0 != "/" && $0 != "?" }
@@ -29,7 +29,7 @@ struct RemoteURL: Hashable, Sendable {
         }
         if host.hasPrefix("["), host.hasSuffix("]") { host = host.dropFirst().dropLast() }
         guard !host.isEmpty, let port, (1...65_535).contains(port) else {
-            throw StatusError.internalError("\"\(text)\" is no URL of an HTTP server")
+            throw StatusError.internalError("\"\(text)\" is not an HTTP or HTTPS URL")
         }
         self.host = String(host)
         self.port = port

@@ -18,7 +18,7 @@ final class APIBenchServer {
     /// Starts the server and returns when it answers.
     func start(port: Int, logger: Logger) async throws -> APITarget {
         guard let pods = CIDR("10.244.0.0/16"), let services = CIDR("10.96.0.0/12") else {
-            throw BenchError(message: "the usual ranges are none")
+            throw BenchError(message: "the default CIDRs are invalid")
         }
         var options = ClusterOptions(
             nodeName: "bench",

@@ -20,7 +20,7 @@ struct SoakBenchCommand: AsyncParsableCommand {
         guard self.rate > 0, self.minutes > 0 else { throw ValidationError("rate and minutes are positive numbers") }
         guard self.busyProcesses ?? 0 >= 0 else { throw ValidationError("--busy-processes must not be negative") }
         guard let beside else { return }
-        guard access(beside, X_OK) == 0 else { throw ValidationError("--beside \(beside) is no program") }
+        guard access(beside, X_OK) == 0 else { throw ValidationError("--beside \(beside) is not an executable") }
     }
 
     func run() async throws {

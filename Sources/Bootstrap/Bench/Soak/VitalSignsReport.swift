@@ -32,7 +32,7 @@ struct VitalSignsReport: Sendable {
         }
         if self.leases == 0 { failures.append("no node has a lease") }
         if self.lateRenewals > 0 { failures.append("node leases were renewed late") }
-        if self.probes.failed > 0 { failures.append("probes failed of a container that was well") }
+        if self.probes.failed > 0 { failures.append("probes of a healthy container failed") }
         return failures
     }
 

@@ -50,7 +50,7 @@ struct FailoverTrial {
             }
             try await Task.sleep(for: Self.probeInterval)
         }
-        throw BenchError(message: "nobody leads the cluster")
+        throw BenchError(message: "the cluster has no leader")
     }
 
     /// Returns how long no write went through, and how many writes before it did.

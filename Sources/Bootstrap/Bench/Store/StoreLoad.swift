@@ -130,7 +130,7 @@ struct StoreLoad: Sendable {
         return { _ in
             let request = StoreRequests.guardedPut(key, value, revision: revision.value)
             let answer = try await client.call(Etcd.KVService.txn, request)
-            guard answer.succeeded else { throw BenchError(message: "a guarded put found somebody else's write") }
+            guard answer.succeeded else { throw BenchError(message: "a compare-and-swap met a conflicting write") }
             revision.value = answer.header.revision
         }
     }

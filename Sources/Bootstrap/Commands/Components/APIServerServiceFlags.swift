@@ -10,7 +10,7 @@ struct APIServerServiceFlags: ParsableArguments {
     func apply(to configuration: inout APIServer.Configuration) throws {
         configuration.serviceCIDR = self.serviceClusterIpRange
         guard let ports = Self.ports(self.serviceNodePortRange) else {
-            let text = "--service-node-port-range: \"\(self.serviceNodePortRange)\" is no range of ports"
+            let text = "--service-node-port-range: \"\(self.serviceNodePortRange)\" is not a port range"
             throw BootstrapError(.badOption, text)
         }
         configuration.serviceNodePorts = ports

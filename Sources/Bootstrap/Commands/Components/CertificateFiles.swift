@@ -63,7 +63,10 @@ final class CertificateFiles: Sendable {
             }
         }
         for problem in problems {
-            self.logger.error("certificate not reloaded, the old one stays", metadata: [LogKey.error: "\(problem)"])
+            self.logger.error(
+                "failed to reload certificate, keeping the old one",
+                metadata: [LogKey.error: "\(problem)"]
+            )
         }
     }
 }

@@ -29,7 +29,7 @@ enum ComponentRun {
         try await Self.untilEnd { group in
             group.addPart("component", body)
             group.addPart("return of memory", MemoryReturn.run)
-            if let certificates { group.addPart("reload of certificates") { await certificates.run() } }
+            if let certificates { group.addPart("certificate reload") { await certificates.run() } }
         }
     }
 

@@ -23,7 +23,7 @@ struct DNSCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let domain = DNSName(self.clusterDomain) else {
-            throw BootstrapError(.badOption, "--cluster-domain \(self.clusterDomain) is no domain name")
+            throw BootstrapError(.badOption, "--cluster-domain \(self.clusterDomain) is not a domain name")
         }
         let clients = try self.allowQuery.split(separator: ",").map { text in
             guard let block = CIDR(addressOrRange: String(text)) else {

@@ -47,7 +47,7 @@ struct KubeletCommand: AsyncParsableCommand {
         let file = try KubeletConfigurationFile(path: path)
         if !file.fieldsWithoutEffect.isEmpty {
             let names = file.fieldsWithoutEffect.joined(separator: ", ")
-            logger.warning("fields of the configuration have no effect", metadata: ["fields": "\(names)"])
+            logger.warning("ignoring unsupported KubeletConfiguration fields", metadata: ["fields": "\(names)"])
         }
         let flags = CommandLine.arguments.drop { $0 != Self.configuration.commandName }.dropFirst()
         try await Self.make(file.arguments + flags).serve(logger)
@@ -63,7 +63,7 @@ struct KubeletCommand: AsyncParsableCommand {
         let ready = settings
         guard let kubeconfig = self.kubeconfig else {
             guard self.certificates.bootstrapKubeconfig == nil else {
-                throw ValidationError("--bootstrap-kubeconfig needs --kubeconfig, where what it gets is kept")
+                throw ValidationError("--bootstrap-kubeconfig needs --kubeconfig, where the credentials are written")
             }
             return try await ComponentRun.supervised("kubelet", logger: logger, following: files) {
                 try await Kubelet(configuration: ready, client: nil, logger: logger).run()

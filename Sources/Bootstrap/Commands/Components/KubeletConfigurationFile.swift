@@ -32,7 +32,7 @@ struct KubeletConfigurationFile {
     init(_ value: JSONValue, directory: String) throws {
         self.directory = directory
         guard value["apiVersion"]?.string == Self.version, value["kind"]?.string == Self.kind else {
-            throw BootstrapError(.badOption, "no \(Self.kind) of \(Self.version)")
+            throw BootstrapError(.badOption, "not a \(Self.kind) of \(Self.version)")
         }
         for member in value.object?.members ?? [] where member.key != "apiVersion" && member.key != "kind" {
             try self.read(member.value, at: member.key)

@@ -10,7 +10,7 @@ struct ListenURL: Hashable {
         guard parts.count == 2, ["http", "https"].contains(parts[0]),
             let colon = parts[1].lastIndex(of: ":"), let port = Int(parts[1][parts[1].index(after: colon)...]),
             (0...65_535).contains(port)
-        else { throw BootstrapError(.badOption, "\(text) is no URL of scheme, host and port") }
+        else { throw BootstrapError(.badOption, "\(text) is not a URL of scheme, host and port") }
         let host = parts[1][..<colon].drop { $0 == "[" }.prefix { $0 != "]" }
         self.endpoint = .tcp(host: String(host), port: port)
         self.isSecure = parts[0] == "https"

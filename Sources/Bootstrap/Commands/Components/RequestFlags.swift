@@ -20,7 +20,7 @@ struct RequestFlags: ParsableArguments {
         }
         guard self.maxRequestsInflight >= 0, self.maxMutatingRequestsInflight >= 0,
             self.maxRequestsInflight + self.maxMutatingRequestsInflight > 0
-        else { throw BootstrapError(.badOption, "--max-requests-inflight: there must be room for a request") }
+        else { throw BootstrapError(.badOption, "--max-requests-inflight must allow at least one request") }
         configuration.requestsInflightMax = self.maxRequestsInflight
         configuration.mutatingRequestsInflightMax = self.maxMutatingRequestsInflight
         configuration.audit = try self.audit.configuration()
@@ -28,7 +28,7 @@ struct RequestFlags: ParsableArguments {
 
     private static func duration(_ text: String, flag: String) throws -> Duration {
         guard let nanoseconds = DurationText.decode(text), nanoseconds >= 0 else {
-            throw BootstrapError(.badOption, "\(flag): \"\(text)\" is no duration")
+            throw BootstrapError(.badOption, "\(flag): \"\(text)\" is not a duration")
         }
         return .nanoseconds(nanoseconds)
     }

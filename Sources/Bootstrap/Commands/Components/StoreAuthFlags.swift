@@ -11,10 +11,10 @@ struct StoreAuthFlags: ParsableArguments {
 
     func configuration(trustsCommonNames: Bool) async throws -> StoreAuthConfiguration {
         guard StoreAuthConfiguration.bcryptCosts.contains(self.bcryptCost) else {
-            throw BootstrapError(.badOption, "--bcrypt-cost is \(self.bcryptCost): 4 to 31")
+            throw BootstrapError(.badOption, "--bcrypt-cost is \(self.bcryptCost): must be 4 to 31")
         }
         guard self.authTokenTtl > 0 else {
-            throw BootstrapError(.badOption, "--auth-token-ttl is \(self.authTokenTtl): more than 0")
+            throw BootstrapError(.badOption, "--auth-token-ttl is \(self.authTokenTtl): must be positive")
         }
         var configuration = StoreAuthConfiguration()
         configuration.bcryptCost = self.bcryptCost
@@ -24,7 +24,7 @@ struct StoreAuthFlags: ParsableArguments {
         switch parts.first {
         case "simple" where parts.count == 1, "" where parts.count == 1, nil: break
         case "jwt": configuration.signedTokens = try await Self.signedTokens(parts.dropFirst())
-        default: throw BootstrapError(.badOption, "--auth-token is \(self.authToken): simple or jwt,…")
+        default: throw BootstrapError(.badOption, "--auth-token is \(self.authToken): must be simple or jwt,…")
         }
         return configuration
     }
@@ -34,16 +34,16 @@ struct StoreAuthFlags: ParsableArguments {
         for part in parts {
             let pair = part.split(separator: "=", maxSplits: 1).map(String.init)
             guard pair.count == 2, ["sign-method", "pub-key", "priv-key", "ttl"].contains(pair[0]) else {
-                throw BootstrapError(.badOption, "--auth-token: \(part) is no option of jwt")
+                throw BootstrapError(.badOption, "--auth-token: unknown jwt option \(part)")
             }
             options[pair[0]] = pair[1]
         }
         guard let name = options["sign-method"], let method = SignedTokens.Method(rawValue: name) else {
             let known = SignedTokens.Method.allCases.map(\.rawValue).joined(separator: ", ")
-            throw BootstrapError(.badOption, "--auth-token: sign-method is one of \(known)")
+            throw BootstrapError(.badOption, "--auth-token: sign-method must be one of \(known)")
         }
         guard let nanoseconds = DurationText.decode(options["ttl"] ?? "5m"), nanoseconds >= 1_000_000_000 else {
-            throw BootstrapError(.badOption, "--auth-token: ttl is a time such as 5m")
+            throw BootstrapError(.badOption, "--auth-token: ttl must be a duration such as 5m")
         }
         return try await SignedTokens(
             method,

@@ -54,7 +54,10 @@ struct StoreClusterFlags: ParsableArguments {
         let listened = Self.list(self.listenPeerUrls ?? Self.defaultURL)
         let peerURLs = self.initialAdvertisePeerUrls.map(Self.list) ?? listened
         for url in peerURLs where PeerURL(url) == nil {
-            throw BootstrapError(.badOption, "--initial-advertise-peer-urls: \(url) is no URL of scheme, host and port")
+            throw BootstrapError(
+                .badOption,
+                "--initial-advertise-peer-urls: \(url) is not a URL of scheme, host and port"
+            )
         }
         let members = try self.initialCluster.map(Self.members) ?? [.init(name: name, peerURLs: peerURLs)]
         var cluster = ClusterConfiguration(
@@ -67,7 +70,10 @@ struct StoreClusterFlags: ParsableArguments {
         case "new": cluster.isNew = true
         case "existing": cluster.isNew = false
         default:
-            throw BootstrapError(.badOption, "--initial-cluster-state is \(self.initialClusterState): new or existing")
+            throw BootstrapError(
+                .badOption,
+                "--initial-cluster-state is \(self.initialClusterState): must be new or existing"
+            )
         }
         guard self.heartbeatInterval > 0, self.electionTimeout >= 5 * self.heartbeatInterval else {
             throw BootstrapError(

@@ -56,7 +56,7 @@ final class BlobDownload: Sendable {
         while true {
             do {
                 if try await self.attempt() { return ImageDigest(self.hash.withLock { $0.finalize() }) }
-                throw RuntimeError(.unavailable, "\(self.digest): the registry sends less than it announced")
+                throw RuntimeError(.unavailable, "\(self.digest): unexpected EOF from the registry")
             } catch let error as RuntimeError where error.code != .unavailable {
                 throw error
             } catch let error as SyscallError {
@@ -99,7 +99,7 @@ final class BlobDownload: Sendable {
                 batch.append(chunk)
                 batchBytes += chunk.readableBytes
                 guard self.received.load(ordering: .relaxed) + Int64(batchBytes) <= self.size else {
-                    throw RuntimeError(.corrupt, "content \(self.digest) is larger than announced")
+                    throw RuntimeError(.corrupt, "content \(self.digest) exceeds its declared size")
                 }
                 guard batchBytes >= Self.batchBytes else { continue }
                 let full = batch
@@ -135,7 +135,7 @@ final class BlobDownload: Sendable {
         while true {
             let now = self.arrived.load(ordering: .relaxed)
             guard now != seen else {
-                throw RuntimeError(.unavailable, "\(self.digest): nothing came for \(self.patience)")
+                throw RuntimeError(.unavailable, "\(self.digest): no download progress for \(self.patience)")
             }
             seen = now
             try await self.clock.sleep(for: self.patience)

@@ -41,7 +41,9 @@ final class RegistryClient: Sendable {
         try await self.first(.pull) { connection in
             let download = BlobDownload(connection, digest, size: size, path: path, clock: self.clock, onWrite: onWrite)
             let found = try await download.run()
-            guard found == digest else { throw RuntimeError(.corrupt, "content \(digest) has the digest \(found)") }
+            guard found == digest else {
+                throw RuntimeError(.corrupt, "digest mismatch: content \(digest) has the digest \(found)")
+            }
         }
     }
 
@@ -64,11 +66,14 @@ final class RegistryClient: Sendable {
                 // The next host does not help against a full disk.
                 guard position + 1 < able.count, !(error is SyscallError), !Task.isCancelled else { throw failure }
                 self.logger.warning(
-                    "registry host failed, asking the next",
+                    "registry host failed, trying the next",
                     metadata: ["host": "\(connection.host.root.origin)", "error": "\(failure)"]
                 )
             }
         }
-        throw RuntimeError(.failedPrecondition, "\(self.reference): no host may be asked to \(capability.rawValue) it")
+        throw RuntimeError(
+            .failedPrecondition,
+            "\(self.reference): no registry host has the \(capability.rawValue) capability"
+        )
     }
 }

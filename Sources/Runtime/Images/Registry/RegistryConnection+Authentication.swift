@@ -55,12 +55,15 @@ extension RegistryConnection {
         let response = try await self.send(url, headers, form: isExchange ? form : nil)
         guard response.status == 200 else {
             if response.status == 401 || response.status == 403 { throw self.denial(response.status) }
-            throw RuntimeError(.unavailable, "\(self.reference): token service \(realm) answers \(response.status)")
+            throw RuntimeError(
+                .unavailable,
+                "\(self.reference): token service \(realm) returned status \(response.status)"
+            )
         }
         let bytes = Array(try await response.body.collect(upTo: 1 << 20).readableBytesView)
         let answer = try JSONFile.decode(TokenAnswer.self, from: bytes, "token")
         guard let token = answer.token ?? answer.accessToken, !token.isEmpty else {
-            throw RuntimeError(.unavailable, "\(self.reference): token service gives no token")
+            throw RuntimeError(.unavailable, "\(self.reference): token service returned no token")
         }
         return token
     }

@@ -23,13 +23,13 @@ extension RegistryConnection {
             return RuntimeError(.failedPrecondition, text)
         case .untrustedCertificate?:
             let text =
-                "\(self.reference): the certificate of \(place) is not trusted (unknown authority, lapsed, or for "
-                + "another name); name its authority in \(settings): ca = \"FILE.pem\""
+                "\(self.reference): the certificate of \(place) is not trusted (unknown authority, expired, or for "
+                + "another name); set its CA in \(settings): ca = \"FILE.pem\""
             return RuntimeError(.failedPrecondition, text)
         case nil: break
         }
         if transport.code == .timedOut {
-            return RuntimeError(.unavailable, "\(self.reference): \(place) does not answer in time")
+            return RuntimeError(.unavailable, "\(self.reference): \(place) timed out")
         }
         return RuntimeError(.unavailable, "\(self.reference): cannot reach \(place): \(transport.dialingText)")
     }
@@ -49,9 +49,9 @@ extension RegistryConnection {
             let what = isRepositoryUnknown ? "repository \(self.reference.repository)" : version
             return RuntimeError(.notFound, "\(name): not found: \(self.reference.registry) has no \(what)")
         case 400 where !url.isSecure:
-            return RuntimeError(.failedPrecondition, "\(name): \(url.origin) answers 400; it may speak HTTPS alone")
-        case 429: return RuntimeError(.unavailable, "\(name): the registry is asked too often (429); try again later")
-        default: return RuntimeError(.unavailable, "\(name): the registry answers \(response.status)")
+            return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned status 400; it may require HTTPS")
+        case 429: return RuntimeError(.unavailable, "\(name): rate limited by the registry (429); try again later")
+        default: return RuntimeError(.unavailable, "\(name): the registry returned status \(response.status)")
         }
     }
 

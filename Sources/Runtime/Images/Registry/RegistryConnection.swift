@@ -43,7 +43,7 @@ final class RegistryConnection: Sendable {
             throw self.failure(at: self.host.root, error)
         }
         if let expected = ImageDigest(name), ImageDigest(of: bytes) != expected {
-            throw RuntimeError(.corrupt, "registry answers \(expected) with other content")
+            throw RuntimeError(.corrupt, "digest mismatch in the registry's response for \(expected)")
         }
         return bytes
     }
@@ -105,7 +105,7 @@ final class RegistryConnection: Sendable {
             }
             url = next
         }
-        throw RuntimeError(.unavailable, "\(self.reference): redirected too often")
+        throw RuntimeError(.unavailable, "\(self.reference): too many redirects")
     }
 
     /// - Parameter form: makes it a POST.

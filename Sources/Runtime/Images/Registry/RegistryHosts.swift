@@ -16,7 +16,7 @@ package struct RegistryHosts: Sendable {
     /// The hosts to try for a registry's images, in order.
     func find(for registry: String) throws -> [RegistryHost] {
         guard var own = RegistryHost(registry: registry) else {
-            throw RuntimeError(.invalidArgument, "\(registry) is no registry")
+            throw RuntimeError(.invalidArgument, "\(registry) is not a valid registry host")
         }
         own.settings = self.directory.map { "\($0)/\(registry)/hosts.toml" }
         guard let directory = self.directory.flatMap({ Self.place(of: registry, in: $0) }) else { return [own] }
