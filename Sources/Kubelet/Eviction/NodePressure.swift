@@ -18,3 +18,14 @@ enum NodePressure: String, Hashable, Sendable, CaseIterable, Comparable {
         }
     }
 }
+
+extension EvictionSignal {
+    /// The condition of a node that runs out of it.
+    var pressure: NodePressure {
+        switch self {
+        case .memoryAvailable: .memory
+        case .nodeFSAvailable, .nodeFSInodesFree, .imageFSAvailable, .imageFSInodesFree: .disk
+        case .pidAvailable: .pid
+        }
+    }
+}

@@ -9,3 +9,12 @@ struct NodeUsage: Hashable, Sendable {
 
     var readings: [EvictionSignal: Reading] = [:]
 }
+
+extension EvictionThreshold {
+    /// True if the available amount is below the threshold, plus the minimum reclaim if `withReclaim` is set.
+    func isMet(by reading: NodeUsage.Reading, withReclaim: Bool = false) -> Bool {
+        var limit = self.value.units(of: reading.capacity)
+        if withReclaim { limit += self.minReclaim?.units(of: reading.capacity) ?? 0 }
+        return reading.available < limit
+    }
+}

@@ -1,15 +1,4 @@
-/// The NUMA alignment required of a container's resources: `--topology-manager-policy`. Pure.
-package enum TopologyPolicy: String, Hashable, Sendable, CaseIterable {
-    case none
-    case bestEffort = "best-effort"
-    case restricted
-    case singleNode = "single-numa-node"
-
-    /// The unit of NUMA alignment, container or pod: `--topology-manager-scope`.
-    package enum Scope: String, Hashable, Sendable, CaseIterable {
-        case container, pod
-    }
-
+extension TopologyPolicy {
     /// Merges the topology hints of all resources into the one to allocate by, and decides whether the container is
     /// admitted.
     /// - Parameter resources: for each resource that cares, where it can be had; none when it cannot be had at all.

@@ -17,15 +17,6 @@ enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// The condition of a node that runs out of it.
-    var pressure: NodePressure {
-        switch self {
-        case .memoryAvailable: .memory
-        case .nodeFSAvailable, .nodeFSInodesFree, .imageFSAvailable, .imageFSInodesFree: .disk
-        case .pidAvailable: .pid
-        }
-    }
-
     /// True if the signal is measured in bytes, written as `100Mi`.
     var isBytes: Bool {
         switch self {

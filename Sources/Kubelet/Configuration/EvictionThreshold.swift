@@ -27,13 +27,6 @@ package struct EvictionThreshold: Hashable, Sendable {
 
     var isHard: Bool { self.grace == .zero }
 
-    /// True if the available amount is below the threshold, plus the minimum reclaim if `withReclaim` is set.
-    func isMet(by reading: NodeUsage.Reading, withReclaim: Bool = false) -> Bool {
-        var limit = self.value.units(of: reading.capacity)
-        if withReclaim { limit += self.minReclaim?.units(of: reading.capacity) ?? 0 }
-        return reading.available < limit
-    }
-
     /// The kubelet's default eviction thresholds.
     package static let defaults: [EvictionThreshold] = [
         EvictionThreshold(signal: .imageFSAvailable, value: .share(0.15), grace: .zero, minReclaim: nil),
