@@ -21,3 +21,86 @@ package struct MctlCommand: AsyncParsableCommand {
         await Self.main(BooleanFlags.normalized(LeadingOptions.moved(arguments)))
     }
 }
+
+/// Flags with a value, as kubectl takes them too: `--share-processes=false`.
+package enum BooleanFlags {
+    /// Those that can be denied.
+    private static let deniable: Set<String> = [
+        "attach", "keep-annotations", "keep-init-containers", "keep-labels", "keep-liveness", "keep-readiness",
+        "keep-startup", "share-processes", "wait", "watch",
+    ]
+    /// Those that are off unless they are given.
+    private static let plain: Set<String> = [
+        "all", "all-namespaces", "append-server-path", "arguments-only", "containers", "disable-filter", "follow",
+        "force", "force-conflicts", "ignore-not-found", "no-headers", "no-preserve", "now", "overwrite", "previous",
+        "quiet", "recursive", "replace", "same-node", "server-side", "show-capacity", "show-kind", "show-labels",
+        "show-managed-fields", "stdin", "sum", "timestamps", "tty",
+    ]
+
+    /// The arguments with such flags as ones without a value; what follows `--` stays as it is.
+    package static func normalized(_ arguments: [String]) -> [String] {
+        let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
+        return arguments[..<end].flatMap { argument -> [String] in
+            let parts = argument.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            guard argument.hasPrefix("--"), parts.count == 2 else { return [argument] }
+            let name = String(parts[0].dropFirst(2))
+            guard Self.deniable.contains(name) || Self.plain.contains(name) else { return [argument] }
+            switch parts[1] {
+            case "true": return ["--\(name)"]
+            case "false": return Self.deniable.contains(name) ? ["--no-\(name)"] : []
+            default: return [argument]
+            }
+        } + arguments[end...]
+    }
+}
+
+/// Values that follow their option's letter at once, as kubectl takes them too: `-oyaml`, `-lapp=web`.
+package enum JoinedValues {
+    /// Those that have a value in every command that knows them.
+    private static let letters: Set<Character> = ["c", "l", "n", "o"]
+
+    /// The arguments with such values as ones of their own; what follows `--` stays as it is.
+    package static func parted(_ arguments: [String]) -> [String] {
+        let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
+        return arguments[..<end].flatMap { argument -> [String] in
+            let value = argument.dropFirst(2)
+            guard argument.first == "-", let letter = argument.dropFirst().first, Self.letters.contains(letter),
+                let first = value.first, first != "="
+            else { return [argument] }
+            return ["-\(letter)", String(value)]
+        } + arguments[end...]
+    }
+}
+
+/// The options of every command, which may stand before its name as well: `mctl -n shop get pods`.
+package enum LeadingOptions {
+    private static let names = ["-n", "--namespace", "--context", "--kubeconfig"]
+
+    /// The arguments with such options behind the command's whole name, where they are read.
+    package static func moved(_ arguments: [String]) -> [String] {
+        var (command, options): ([String], [String]) = ([], [])
+        var subcommands = MctlCommand.configuration.subcommands
+        var rest = arguments[...]
+        while let argument = rest.first {
+            if let next = subcommands.first(where: { Self.isName(argument, of: $0) }) {
+                command.append(argument)
+                subcommands = next.configuration.subcommands
+                rest = rest.dropFirst()
+            } else if Self.names.contains(argument) {
+                options += rest.prefix(2)
+                rest = rest.dropFirst(2)
+            } else if Self.names.contains(where: { argument.hasPrefix("\($0)=") }) {
+                options.append(argument)
+                rest = rest.dropFirst()
+            } else {
+                break
+            }
+        }
+        return command + options + rest
+    }
+
+    private static func isName(_ argument: String, of command: any ParsableCommand.Type) -> Bool {
+        let configuration = command.configuration
+        return configuration.commandName == argument || configuration.aliases.contains(argument)
+    }
+}

@@ -2,7 +2,9 @@ package import Core
 internal import DNSMessages
 internal import KubernetesAPI
 package import KubernetesClient
+internal import Linux
 package import Logging
+internal import Synchronization
 
 /// The cluster's DNS server: answers for services and pods, and asks others for all other names.
 package struct DNSServer: Sendable {
@@ -65,6 +67,41 @@ package struct DNSServer: Sendable {
                 }
             }
             try await group.next()
+        }
+    }
+}
+
+/// The servers that a resolv.conf(5) names, as it says them by now: a machine that changes networks gets other ones.
+///
+/// State: `Mutex`.
+final class ResolverFile: Sendable {
+    /// Cache TTL of the file's contents.
+    private static let age = Duration.seconds(5)
+
+    private struct State {
+        var servers: [UpstreamServer] = []
+        var readAt: Instant?
+    }
+
+    private let path: String
+    private let ignored: Set<String>
+    private let state = Mutex(State())
+
+    /// - Parameter ignored: addresses of servers that are never asked, as they would ask this one in turn.
+    init(path: String, ignoring ignored: Set<String>) {
+        self.path = path
+        self.ignored = ignored
+    }
+
+    /// The servers to ask, in order. While the file cannot be read they are those that it named before.
+    func servers(now: Instant) -> [UpstreamServer] {
+        self.state.withLock { state in
+            if let readAt = state.readAt, now - readAt < Self.age { return state.servers }
+            state.readAt = now
+            guard let bytes = try? Files.read(self.path) else { return state.servers }
+            state.servers = UpstreamServer.all(inResolvConf: String(decoding: bytes, as: UTF8.self))
+                .filter { !self.ignored.contains($0.address) }
+            return state.servers
         }
     }
 }

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Wire
 
 /// One process of a container: the first, or one added by Exec.
 final class TaskProcess {
@@ -11,7 +12,7 @@ final class TaskProcess {
     let names: (input: String, output: String, error: String)
     /// The open streams, from creation to deletion.
     var streams: ProcessStreams?
-    private(set) var state: ProcessState = .creating
+    private(set) var state: State = .creating
     /// An added process's description as the OCI runtime reads it, until it is started.
     var specification: [UInt8] = []
     /// Set while the OCI runtime starts it: a process that ends within that time ends, to all who listen, after its
@@ -28,7 +29,7 @@ final class TaskProcess {
     }
 
     /// The next state of the first process or of an added one; one that has stopped stays so.
-    func advance(to state: ProcessState) {
+    func advance(to state: State) {
         if case .stopped = self.state { return }
         self.state = state
         guard case .stopped(_, let exit) = state else { return }
@@ -56,5 +57,42 @@ final class TaskProcess {
     /// Calls back when it has ended, at once if it has.
     func wait(_ handler: @escaping (ChildTable.Exit) -> Void) {
         if let exit = self.state.exit { handler(exit) } else { self.waiters.append(handler) }
+    }
+}
+
+extension TaskProcess {
+    /// The life of one process of a container, the first or one that was added.
+    ///
+    /// creating → created → running → stopped; a process that is killed before it runs goes from created to stopped.
+    enum State: Equatable {
+        /// The OCI runtime is at work.
+        case creating
+        /// An added process that was announced but not started has no pid.
+        case created(pid: Int32)
+        case running(pid: Int32)
+        case stopped(pid: Int32, ChildTable.Exit)
+
+        /// The process id; 0 when it has none yet.
+        var pid: Int32 {
+            switch self {
+            case .creating: 0
+            case .created(let pid), .running(let pid), .stopped(let pid, _): pid
+            }
+        }
+
+        /// The exit status; nil until the process has exited.
+        var exit: ChildTable.Exit? {
+            if case .stopped(_, let exit) = self { exit } else { nil }
+        }
+
+        /// As containerd calls it.
+        var wire: ContainerdTask.Status {
+            switch self {
+            case .creating: .unknown
+            case .created: .created
+            case .running: .running
+            case .stopped: .stopped
+            }
+        }
     }
 }

@@ -1,9 +1,11 @@
 internal import Archives
 internal import ArgumentParser
+internal import Dispatch
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore
+internal import Synchronization
 
 /// `mctl cp SOURCE DESTINATION`, of which one is in a pod: a tar through `exec`.
 struct CopyCommand: SessionCommand {
@@ -161,4 +163,42 @@ struct CopyCommand: SessionCommand {
         let execution = try PodExecution(pod: pod, container: self.container, command: command, session: session)
         try await remote.run(execution.request(hasInput: hasInput), session)
     }
+}
+
+extension CopyCommand {
+    /// Work that blocks, away from the threads that tasks run on.
+    private enum BlockingThread {
+        static func run<Result: Sendable>(_ work: @escaping @Sendable () throws -> Result) async throws -> Result {
+            try await withCheckedThrowingContinuation { continuation in
+                DispatchQueue.global().async { continuation.resume(with: Swift.Result { try work() }) }
+            }
+        }
+    }
+}
+
+extension CopyCommand {
+    /// The number of bytes of a copy received so far.
+    private final class CopyProgress: Sendable {
+        private let bytes = Mutex(0)
+
+        var count: Int { self.bytes.withLock { $0 } }
+        /// The first byte that is still to come, counted from one.
+        var next: Int { self.count + 1 }
+
+        func add(_ count: Int) { self.bytes.withLock { $0 += count } }
+    }
+}
+
+/// Shows nothing.
+private struct SilentTerminal: OutputStreams {
+    func write(_ bytes: [UInt8]) {}
+    func writeError(_ bytes: [UInt8]) {}
+}
+
+/// Shows errors where other output goes.
+private struct MergedTerminal: OutputStreams {
+    var terminal: any OutputStreams
+
+    func write(_ bytes: [UInt8]) { self.terminal.write(bytes) }
+    func writeError(_ bytes: [UInt8]) { self.terminal.write(bytes) }
 }

@@ -7,8 +7,6 @@ internal import Wire
 /// The pod garbage collector: removes pods that have no kubelet any more that would, and the oldest of those that have
 /// ended when there are too many.
 package struct PodGarbageController: Controller {
-    package typealias Key = PodGarbageKey
-
     package static let name = "pod-garbage-collector-controller"
     /// The quarantine time before a missing node's pods count as orphaned: the node may only be re-registering.
     static let quarantine = Duration.seconds(40)
@@ -34,11 +32,11 @@ package struct PodGarbageController: Controller {
         self.terminatedPodThreshold = terminatedPodThreshold
     }
 
-    package var watches: [Watch<PodGarbageKey>] {
+    package var watches: [Watch<Key>] {
         [
             Watch(CoreV1.Pod.resource, indexes: [.nodeName, Self.terminated]) { change, world in
                 guard let pod = change.new.map(CoreV1.Pod.init(underlying:)) else { return [] }
-                var keys: [PodGarbageKey] = []
+                var keys: [Key] = []
                 if pod.metadata.isDeleting { keys.append(.pod(ObjectKey(pod.metadata))) }
                 let node = ObjectKey(name: pod.spec.nodeName)
                 if !node.name.isEmpty, world.get(CoreV1.Node.self, node) == nil { keys.append(.node(node.name)) }
@@ -59,7 +57,7 @@ package struct PodGarbageController: Controller {
         ]
     }
 
-    package func reconcile(_ key: PodGarbageKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+    package func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation {
         switch key {
         case .pod(let key): self.collectTerminating(key, world)
         case .node(let name): self.collectOrphans(of: name, world, now: now)
@@ -142,5 +140,17 @@ package struct PodGarbageController: Controller {
             writes.append(deletion.tolerating(.forbidden, .conflict, .invalid, .internalError))
         }
         return writes
+    }
+}
+
+extension PodGarbageController {
+    /// A work item of the pod garbage collector.
+    package enum Key: Hashable, Comparable, Sendable {
+        /// A pod that is being deleted, perhaps without anybody who stops it.
+        case pod(ObjectKey)
+        /// The pods of a node that may be gone.
+        case node(String)
+        /// All pods that have ended.
+        case terminated
     }
 }

@@ -13,11 +13,11 @@ package struct VolumeBinderController: Controller {
     /// Makes the controller.
     package init() {}
 
-    package var watches: [Watch<VolumeWork>] {
+    package var watches: [Watch<Key>] {
         [
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, world in
                 let key = ObjectKey(change.metadata)
-                var work: [VolumeWork] = [.claim(key)]
+                var work: [Key] = [.claim(key)]
                 // A claim that changed or went matters to its volume.
                 for object in [change.old, change.new].compactMap({ $0 }) {
                     let name = CoreV1.PersistentVolumeClaim(underlying: object).spec.volumeName
@@ -26,7 +26,7 @@ package struct VolumeBinderController: Controller {
                 return work
             },
             Watch(CoreV1.PersistentVolume.resource) { change, world in
-                var work: [VolumeWork] = [.volume(ObjectKey(name: change.metadata.name))]
+                var work: [Key] = [.volume(ObjectKey(name: change.metadata.name))]
                 for claim in world.list(CoreV1.PersistentVolumeClaim.self) {
                     let isWaiting = claim.spec.volumeName.isEmpty || claim.status.phase != "Bound"
                     let isConcerned = isWaiting || claim.spec.volumeName == change.metadata.name
@@ -44,7 +44,7 @@ package struct VolumeBinderController: Controller {
         ]
     }
 
-    package func reconcile(_ key: VolumeWork, _ world: borrowing World, now: Instant) -> Reconciliation {
+    package func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation {
         switch key {
         case .claim(let key):
             guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
@@ -52,6 +52,22 @@ package struct VolumeBinderController: Controller {
         case .volume(let key):
             guard let volume = world.get(CoreV1.PersistentVolume.self, key) else { return Reconciliation() }
             return VolumeRelease(volume: volume, now: now).reconcile(world)
+        }
+    }
+}
+
+extension VolumeBinderController {
+    /// A claim or a volume that is to be looked at. Claims come first.
+    package enum Key: Hashable, Comparable, Sendable {
+        case claim(ObjectKey)
+        case volume(ObjectKey)
+
+        package static func < (left: Key, right: Key) -> Bool {
+            switch (left, right) {
+            case (.claim(let left), .claim(let right)), (.volume(let left), .volume(let right)): left < right
+            case (.claim, .volume): true
+            case (.volume, .claim): false
+            }
         }
     }
 }

@@ -1,7 +1,10 @@
+internal import Core
+internal import Identity
 internal import KubernetesAPI
 package import Logging
 internal import NIOCore
 internal import Streams
+internal import Synchronization
 internal import Transport
 
 /// Carries requests over HTTP/2, in protobuf; what leaves HTTP, over connections of HTTP/1.1.
@@ -132,5 +135,73 @@ package struct HTTPAPITransport: APITransport {
     package func shutdown() async {
         await self.upgrading.shutdown()
         await self.http.shutdown()
+    }
+}
+
+/// A file with a bearer token that others renew, as kubelets do with those of pods. State: `Mutex`.
+final class TokenFile: Sendable {
+    private struct State {
+        var token: String
+        var readAt: Instant
+    }
+
+    private let path: String
+    private let interval: Duration
+    private let clock: any WallClock
+    private let state: Mutex<State>
+
+    /// - Parameters:
+    ///   - token: what the file has just said.
+    ///   - interval: how long that counts.
+    init(path: String, token: String, interval: Duration = .seconds(10), clock: any WallClock = SystemWallClock()) {
+        self.path = path
+        self.interval = interval
+        self.clock = clock
+        self.state = Mutex(State(token: token, readAt: clock.steady()))
+    }
+
+    /// The token as it is now; the last one while the file cannot be read.
+    var token: String {
+        self.state.withLock { state in
+            let now = self.clock.steady()
+            if now - state.readAt >= self.interval {
+                state = State(token: (try? Kubeconfig.token(path: self.path)) ?? state.token, readAt: now)
+            }
+            return state.token
+        }
+    }
+}
+
+extension HTTPAPITransport {
+    /// The client for what leaves HTTP, made when it is first wanted: most never do, and each costs a TLS context.
+    private final class UpgradingClient: Sendable {
+        private let configuration: ClientConfiguration
+        private let logger: Logger
+        private let client = Mutex<HTTPClient?>(nil)
+
+        init(_ configuration: ClientConfiguration, logger: Logger) {
+            self.configuration = configuration
+            self.logger = logger
+        }
+
+        func get() throws -> HTTPClient {
+            try self.client.withLock { client in
+                if let client { return client }
+                var options = HTTPClientOptions()
+                options.version = .http1
+                let made = try HTTPClient(
+                    endpoint: self.configuration.endpoint,
+                    tls: self.configuration.tls,
+                    options: options,
+                    logger: self.logger
+                )
+                client = made
+                return made
+            }
+        }
+
+        func shutdown() async {
+            await self.client.withLock { $0 }?.shutdown()
+        }
     }
 }

@@ -2,6 +2,7 @@ internal import Core
 internal import Linux
 internal import NIOCore
 internal import RPC
+internal import Synchronization
 internal import Transport
 internal import Wire
 
@@ -284,5 +285,19 @@ extension ContainerSessions {
                 if text.count > Self.bytesMax { text = [] }
             }
         }
+    }
+}
+
+/// A command's captured output. Beyond the limit the command keeps running and the rest is dropped. State: `Mutex`.
+final class CollectedOutput: Sendable {
+    /// Other runtimes cut there, too.
+    private static let bytesMax = 16 << 20
+
+    private let collected = Mutex<[UInt8]>([])
+
+    var bytes: [UInt8] { self.collected.withLock { $0 } }
+
+    func append(_ more: ByteBuffer) {
+        self.collected.withLock { $0.append(contentsOf: more.readableBytesView.prefix(Self.bytesMax - $0.count)) }
     }
 }

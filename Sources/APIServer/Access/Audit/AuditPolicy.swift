@@ -6,7 +6,7 @@ internal import Wire
 struct AuditPolicy: Sendable {
     /// The audit policy's decision for one request.
     struct Verdict: Sendable {
-        var level = AuditLevel.none
+        var level = Level.none
         var omittedStages: Set<AuditStage> = []
         var omitsManagedFields = false
     }
@@ -55,7 +55,7 @@ struct AuditPolicy: Sendable {
     private static func check(_ policy: AuditV1.Policy) throws {
         guard !policy.rules.isEmpty else { throw AuditError(description: "audit policy: it has no rules") }
         for (index, rule) in policy.rules.enumerated() {
-            guard AuditLevel(rawValue: rule.level) != nil else {
+            guard Level(rawValue: rule.level) != nil else {
                 throw AuditError(
                     description: "audit policy: rules[\(index)].level: unsupported level \"\(rule.level)\""
                 )
@@ -82,7 +82,7 @@ struct AuditPolicy: Sendable {
 extension AuditPolicy.Rule {
     fileprivate init(_ rule: AuditV1.PolicyRule, of policy: AuditV1.Policy) {
         self.verdict = AuditPolicy.Verdict(
-            level: AuditLevel(rawValue: rule.level) ?? .none,
+            level: AuditPolicy.Level(rawValue: rule.level) ?? .none,
             omittedStages: Set((policy.omitStages + rule.omitStages).compactMap(AuditStage.init(rawValue:))),
             omitsManagedFields: rule.omitManagedFields ?? policy.omitManagedFields
         )
@@ -125,5 +125,19 @@ extension AuditPolicy.GroupResources {
         }
         return ["*", "\(info.resource)/\(info.subresource)", "\(info.resource)/*", "*/\(info.subresource)"]
             .contains(where: self.resources.contains)
+    }
+}
+
+extension AuditPolicy {
+    /// The audit level: the amount of detail logged for a request.
+    enum Level: String, Comparable, Sendable, CaseIterable {
+        case none = "None"
+        case metadata = "Metadata"
+        case request = "Request"
+        case requestResponse = "RequestResponse"
+
+        private var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
+
+        static func < (left: Level, right: Level) -> Bool { left.rank < right.rank }
     }
 }
