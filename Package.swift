@@ -282,7 +282,7 @@ let package = Package(
             "CommandLineToolTests",
             ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]
         ),
-        tests("TidyTests", []),
+        .testTarget(name: "TidyTests", exclude: ["counts.py"], swiftSettings: strict + [indexed]),
         tests(
             "NodeTests",
             [
