@@ -15,13 +15,13 @@ struct ParityTests {
         "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "watches",
     ])
     func answersAreTheOriginals(name: String) async throws {
-        var transcript = try Transcript(name)
+        var transcript = try ParityRecording(name)
         if let original = Self.original { try await Self.record(&transcript, from: original) }
         let key = try await ServiceAccountKey()
         try await TestServer.run {
             $0.serviceAccountKey = key
         } _: { [transcript] server in
-            var client = try TranscriptClient(client: server.admin)
+            var client = try ParityClient(client: server.admin)
             for exchange in transcript.exchanges {
                 let ours = try await client.answer(to: exchange.request)
                 guard let deviation = exchange.deviation else {
@@ -35,12 +35,12 @@ struct ParityTests {
         }
     }
 
-    private static func record(_ transcript: inout Transcript, from kubeconfig: String) async throws {
+    private static func record(_ transcript: inout ParityRecording, from kubeconfig: String) async throws {
         let server = try ClientConfiguration(try Kubeconfig(path: kubeconfig).connection(), userAgent: "")
         guard case .tcp("127.0.0.1", let port) = server.endpoint, let tls = server.tls else {
             throw TestFailure("\(kubeconfig) must name https://127.0.0.1")
         }
-        var client = try TranscriptClient(client: try TestServer.client(port, tls))
+        var client = try ParityClient(client: try TestServer.client(port, tls))
         for index in transcript.exchanges.indices {
             transcript.exchanges[index].answer = try await client.answer(to: transcript.exchanges[index].request)
         }

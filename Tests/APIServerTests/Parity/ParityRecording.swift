@@ -2,7 +2,7 @@ import Foundation
 import KubernetesAPI
 
 /// A file of requests with kube-apiserver's answers, in the form that `Transcripts/README.md` describes.
-struct Transcript {
+struct ParityRecording {
     struct Exchange {
         var request: String
         var answer = JSONValue.null

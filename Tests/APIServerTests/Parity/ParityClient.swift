@@ -3,7 +3,7 @@ import KubernetesAPI
 import Transport
 
 /// Sends the requests of a transcript, and masks in the answers what differs from run to run.
-struct TranscriptClient {
+struct ParityClient {
     private static let patchTypes = [
         "MERGE": "merge-patch+json", "STRATEGIC": "strategic-merge-patch+json", "JSONPATCH": "json-patch+json",
         "APPLY": "apply-patch+yaml",
