@@ -38,12 +38,6 @@ package final class Scheduler: Sendable {
         }
     }
 
-    private struct State {
-        var cluster = ClusterState()
-        var queue = SchedulingQueue()
-        var random: SeededGenerator
-    }
-
     /// Bindings written at a time.
     private static let bindingsMax = 16
 
@@ -51,12 +45,12 @@ package final class Scheduler: Sendable {
     private let informers: SharedInformers
     private let recorder: EventRecorder
     private let bell = Doorbell()
-    private let state: Mutex<State>
+    private let machine: Mutex<SchedulerMachine>
 
     /// A scheduler; nothing runs yet.
     package init(_ configuration: Configuration) {
         self.configuration = configuration
-        self.state = Mutex(State(random: SeededGenerator(seed: configuration.seed)))
+        self.machine = Mutex(SchedulerMachine(schedulerName: configuration.schedulerName, seed: configuration.seed))
         self.informers = SharedInformers(
             client: configuration.client,
             clock: configuration.clock,
@@ -99,13 +93,14 @@ package final class Scheduler: Sendable {
 
     private func observe() {
         self.informers.onChange(InformerScope(CoreV1.Pod.resource)) { [unowned self] change in
-            self.podChanged(change.old.map(CoreV1.Pod.init(underlying:)), change.new.map(CoreV1.Pod.init(underlying:)))
+            let old = change.old.map(CoreV1.Pod.init(underlying:))
+            let new = change.new.map(CoreV1.Pod.init(underlying:))
+            self.update { $0.podChanged(from: old, to: new, now: $1) }
         }
         self.informers.onChange(InformerScope(CoreV1.Node.resource)) { [unowned self] change in
-            self.nodeChanged(
-                change.old.map(CoreV1.Node.init(underlying:)),
-                change.new.map(CoreV1.Node.init(underlying:))
-            )
+            let old = change.old.map(CoreV1.Node.init(underlying:))
+            let new = change.new.map(CoreV1.Node.init(underlying:))
+            self.update { $0.nodeChanged(from: old, to: new, now: $1) }
         }
         self.informers.onChange(InformerScope(CoreV1.PersistentVolumeClaim.resource)) { [unowned self] change in
             let claim = change.new.map(CoreV1.PersistentVolumeClaim.init(underlying:))
@@ -121,93 +116,27 @@ package final class Scheduler: Sendable {
         }
         self.informers.onChange(InformerScope(PolicyV1.PodDisruptionBudget.resource)) { [unowned self] change in
             let budget = change.new.map(PolicyV1.PodDisruptionBudget.init(underlying:))
-            self.state.withLock { $0.cluster.budgets[ObjectKey(change.metadata)] = budget }
+            self.machine.withLock { $0.budgetChanged(ObjectKey(change.metadata), to: budget) }
         }
         self.informers.onChange(InformerScope(CoreV1.Namespace.resource)) { [unowned self] change in
             let metadata = change.metadata
             let labels = change.new == nil ? nil : metadata.labels
-            self.state.withLock { $0.cluster.setNamespace(metadata.name, labels: labels) }
+            self.machine.withLock { $0.namespaceChanged(metadata.name, labels: labels) }
         }
     }
 
     private func volumesChanged(_ change: (inout VolumeState) -> Void) {
-        let now = self.configuration.clock.steady()
-        self.state.withLock { state in
-            change(&state.cluster.volumes)
-            state.queue.wake(.volume, now: now)
-        }
-        self.bell.ring()
+        self.update { $0.volumesChanged(now: $1, change) }
     }
 
-    private func podChanged(_ old: CoreV1.Pod?, _ new: CoreV1.Pod?) {
-        guard let pod = new ?? old else { return }
-        let key = ObjectKey(pod.metadata)
+    /// Gives the machine an input after which a pod may be due.
+    private func update(_ input: (inout SchedulerMachine, _ now: Instant) -> Void) {
         let now = self.configuration.clock.steady()
-        let isEnded = new.map { $0.status.phase == "Succeeded" || $0.status.phase == "Failed" } ?? true
-        self.state.withLock { state in
-            if isEnded {
-                state.cluster.removePod(key)
-                state.queue.remove(key)
-                if !pod.spec.nodeName.isEmpty { state.queue.wake(.podGone, now: now) }
-                return
-            }
-            guard pod.spec.nodeName.isEmpty else {
-                state.cluster.place(pod, on: pod.spec.nodeName, isAssumed: false)
-                state.queue.remove(key)
-                let isPlaced = old?.spec.nodeName.isEmpty ?? true
-                if isPlaced || old?.metadata.labels != pod.metadata.labels { state.queue.wake(.podPlaced, now: now) }
-                return
-            }
-            let nominated = pod.status.nominatedNodeName
-            if nominated != old?.status.nominatedNodeName ?? "" { state.cluster.nominate(pod, to: nominated) }
-            if self.isResponsible(for: pod), !state.cluster.isAssumed(key) {
-                state.queue.set(pod, now: now)
-            } else if pod.metadata.deletionTimestamp != nil {
-                state.queue.remove(key)
-            }
-        }
-        self.bell.ring()
-    }
-
-    private func isResponsible(for pod: CoreV1.Pod) -> Bool {
-        let name = pod.spec.schedulerName.isEmpty ? "default-scheduler" : pod.spec.schedulerName
-        return name == self.configuration.schedulerName && pod.metadata.deletionTimestamp == nil
-            && pod.spec.schedulingGates.isEmpty
-    }
-
-    private func nodeChanged(_ old: CoreV1.Node?, _ new: CoreV1.Node?) {
-        let now = self.configuration.clock.steady()
-        self.state.withLock { state in
-            guard let new else {
-                if let old { state.cluster.removeNode(old.metadata.name) }
-                return
-            }
-            state.cluster.set(new)
-            // Heartbeats, which are most changes of nodes, help nobody.
-            let isSame =
-                old.map { old in
-                    old.spec == new.spec && old.metadata.labels == new.metadata.labels
-                        && old.status.allocatable == new.status.allocatable
-                } ?? false
-            if !isSame { state.queue.wake(.node, now: now) }
-        }
+        self.machine.withLock { input(&$0, now) }
         self.bell.ring()
     }
 
     // MARK: Deciding
-
-    /// The result of one poll of the scheduling queue.
-    private enum Step: Sendable {
-        case bind(CoreV1.Pod, node: String)
-        /// The pod's claims are to have their volumes on its node before it is bound.
-        case selectNode([CoreV1.PersistentVolumeClaim])
-        /// `withdrawsNomination`: the pod counts on no node any more.
-        case report(CoreV1.Pod, message: String, withdrawsNomination: Bool)
-        /// The pod is in flight until those that are in its way are being ended.
-        case preempt(CoreV1.Pod, PreemptionCandidate, outdone: [CoreV1.Pod], message: String, plugins: Set<String>)
-        case wait(until: Instant)
-        case idle
-    }
 
     private func schedule() async {
         await self.informers.waitForSync()
@@ -215,7 +144,7 @@ package final class Scheduler: Sendable {
             var writes = 0
             while !Task.isCancelled {
                 let now = self.configuration.clock.steady()
-                let step = self.step(now: now)
+                let step = self.machine.withLock { $0.step(now: now) }
                 switch step {
                 case .wait(let until): await self.bell.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.bell.wait()
@@ -232,41 +161,7 @@ package final class Scheduler: Sendable {
         }
     }
 
-    private func step(now: Instant) -> Step {
-        self.state.withLock { state in
-            switch state.queue.next(now: now) {
-            case .wait(let until): return .wait(until: until)
-            case .idle: return .idle
-            case .pod(let key):
-                guard let pod = state.queue.pod(key) else { return .wait(until: now) }
-                let decision = SchedulingDecision(ScheduledPod(pod), state.cluster, random: &state.random)
-                switch decision.outcome {
-                case .node(let node):
-                    let waiting = state.cluster.volumes.waiting(of: ScheduledPod(pod))
-                    guard waiting.isEmpty else {
-                        state.queue.unschedulable(key, plugins: [VolumeBinding.name], now: now)
-                        return .selectNode(waiting.compactMap { VolumeState.selecting(node, for: $0) })
-                    }
-                    state.cluster.place(pod, on: node, isAssumed: true)
-                    return .bind(pod, node: node)
-                case .unschedulable(let message, let plugins):
-                    if case .candidate(let candidate)? = decision.preemption {
-                        let outdone = state.cluster.outdone(by: ScheduledPod(pod), on: candidate.node)
-                        state.cluster.nominate(pod, to: candidate.node)
-                        return .preempt(pod, candidate, outdone: outdone, message: message, plugins: plugins)
-                    }
-                    state.queue.unschedulable(key, plugins: plugins, now: now)
-                    guard case .refused(_, false)? = decision.preemption else {
-                        return .report(pod, message: message, withdrawsNomination: false)
-                    }
-                    state.cluster.nominate(pod, to: "")
-                    return .report(pod, message: message, withdrawsNomination: true)
-                }
-            }
-        }
-    }
-
-    private func carryOut(_ step: Step) async {
+    private func carryOut(_ step: SchedulerMachine.Step) async {
         switch step {
         case .bind(let pod, let node): await self.bind(pod, to: node)
         case .selectNode(let claims): await self.write(claims)
@@ -275,16 +170,11 @@ package final class Scheduler: Sendable {
             await self.report(pod, reason: "Unschedulable", message: message, nominatedNode: node)
         case .preempt(let pod, let candidate, let outdone, let message, let plugins):
             let isDone = await self.preempt(candidate, for: pod, outdone)
-            let now = self.configuration.clock.steady()
-            self.state.withLock { state in
-                if isDone {
-                    state.queue.unschedulable(ObjectKey(pod.metadata), plugins: plugins, now: now)
-                } else {
-                    state.cluster.nominate(pod, to: pod.status.nominatedNodeName)
-                    state.queue.failed(ObjectKey(pod.metadata), now: now)
-                }
+            if isDone {
+                self.update { $0.didPreempt(for: pod, plugins: plugins, now: $1) }
+            } else {
+                self.update { $0.preemptionFailed(for: pod, now: $1) }
             }
-            self.bell.ring()
             let node = isDone ? candidate.node : nil
             await self.report(pod, reason: "Unschedulable", message: message, nominatedNode: node)
         case .wait, .idle: return
@@ -381,22 +271,8 @@ package final class Scheduler: Sendable {
     }
 
     private func bindingFailed(_ pod: CoreV1.Pod, _ error: any Error) async {
-        let key = ObjectKey(pod.metadata)
-        let now = self.configuration.clock.steady()
         let isGone = (error as? StatusError)?.isNotFound ?? false
-        self.state.withLock { state in
-            // The watch may have told by now that the pod is bound after all, or gone.
-            guard state.cluster.isAssumed(key) else { return }
-            state.cluster.removePod(key)
-            if isGone {
-                state.queue.remove(key)
-            } else {
-                state.cluster.nominate(pod, to: pod.status.nominatedNodeName)
-                state.queue.failed(key, now: now)
-            }
-            state.queue.wake(.podGone, now: now)
-        }
-        self.bell.ring()
+        self.update { $0.bindingFailed(of: pod, isGone: isGone, now: $1) }
         if !isGone { await self.report(pod, reason: "SchedulerError", message: "binding rejected: \(error)") }
     }
 
