@@ -197,7 +197,12 @@ let package = Package(
         ),
         program("protoc-gen-martlet", ["CProtobufC", "CDescriptors"]),
         // Tests
-        .target(name: "TestSupport", dependencies: ["Core", "Linux"], path: "Tests/Testing", swiftSettings: strict),
+        .target(
+            name: "TestSupport",
+            dependencies: ["Core", "Wire", "KubernetesAPI", "Linux"],
+            path: "Tests/Testing",
+            swiftSettings: strict
+        ),
         .target(
             name: "TransportTestSupport",
             dependencies: ["Transport", nio, nioPosix],
@@ -251,9 +256,13 @@ let package = Package(
                 "Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
                 "APIServer", "TestSupport", nio, crypto, x509, logging,
             ],
-            resources: [.copy("Parity/Transcripts")]
+            resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
         ),
-        tests("SchedulerTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Scheduler"]),
+        tests(
+            "SchedulerTests",
+            ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Scheduler", "TestSupport"],
+            resources: [.copy("Transcripts")]
+        ),
         tests(
             "ControllersTests",
             [
@@ -266,7 +275,8 @@ let package = Package(
             [
                 "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
                 "APIServer", "Controllers", "Kubelet", "TestSupport", nio, logging,
-            ]
+            ],
+            resources: [.copy("Transcripts")]
         ),
         tests(
             "RuntimeTests",

@@ -20,7 +20,7 @@ extension ResourceService {
     }
 
     /// Waits for no one: a revision that this store has not reached is answered with a timeout, as Kubernetes does.
-    private func requireRevision(_ text: String?) async throws {
+    func requireRevision(_ text: String?) async throws {
         guard let text, text != "0" else { return }
         try await self.requireRevision(try ListQuery.revision(text))
     }

@@ -11,6 +11,8 @@ extension ResourceService {
         guard encoder.representation.encoding != .yaml else {
             throw StatusError.notAcceptable(accepted: Negotiation.watchTypes)
         }
+        // The initial events must not be older than the resource version.
+        if options.sendsInitialEvents == true { try await self.requireRevision(options.resourceVersion) }
         // A frame is a line, whoever looks at it.
         var encoder = encoder
         encoder.representation.isPretty = false

@@ -61,6 +61,10 @@ struct EventWindow {
             excess += 1
         }
         self.events.removeFirst(excess)
+        precondition(
+            self.events.isEmpty ? self.bytes == 0 : self.bytes >= 0,
+            "\(self.events.count) events are counted as \(self.bytes) bytes"
+        )
     }
 
     func read(after cursor: Int64) -> Read {

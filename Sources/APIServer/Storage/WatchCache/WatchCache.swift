@@ -19,7 +19,6 @@ final class WatchCache: Sendable {
         var endsClients = false
         var isOver = false
         var window: EventWindow?
-        var failure: (any Error)?
         var waiters = WatchWaiters()
         var watch: StoreWatch?
     }
@@ -145,6 +144,7 @@ final class WatchCache: Sendable {
         isForClient: Bool = false
     ) async throws -> (events: ArraySlice<WatchCacheEvent>, revision: Int64) {
         var cursor = cursor
+        var isConfirmed = false
         while true {
             try Task.checkCancellation()
             if isForClient, self.state.withLock({ $0.endsClients }) { throw Ended() }
@@ -154,6 +154,8 @@ final class WatchCache: Sendable {
             case .expired(let oldest): throw Expired(oldest: oldest)
             case .upToDate, nil:
                 if isOver { throw Ended() }
+                // Progress without a new revision is still the occasion for a bookmark.
+                if isForClient, isConfirmed { return ([], cursor) }
                 let passed = await self.wait(for: interest) { [cursor] state in
                     if state.isOver || isForClient && state.endsClients { return false }
                     guard case .upToDate = state.window?.read(after: cursor) else { return state.window == nil }
@@ -161,6 +163,7 @@ final class WatchCache: Sendable {
                 }
                 // The window may have left this behind while nothing in it was of interest.
                 cursor = max(cursor, passed ?? cursor)
+                isConfirmed = passed == cursor
             }
         }
     }

@@ -17,8 +17,10 @@ struct WatchWaiters {
     }
 
     mutating func add(_ waiter: Waiter, id: UInt64, interest: WatchInterest) {
+        if let other = self.interests.updateValue(interest, forKey: id) {
+            preconditionFailure("waiter \(id) waits for \(interest) and for \(other)")
+        }
         self.waiters[interest, default: [:]][id] = waiter
-        self.interests[id] = interest
         if case .field(let field, _) = interest { self.fieldCounts[field, default: 0] += 1 }
     }
 
@@ -50,7 +52,9 @@ struct WatchWaiters {
     }
 
     private mutating func forgetFields(of interest: WatchInterest, count: Int) {
-        guard case .field(let field, _) = interest, let known = self.fieldCounts[field] else { return }
+        guard case .field(let field, _) = interest else { return }
+        let known = self.fieldCounts[field] ?? 0
+        precondition(known >= count, "\(count) waiters for \(field) leave, but \(known) were counted")
         self.fieldCounts[field] = known > count ? known - count : nil
     }
 }
