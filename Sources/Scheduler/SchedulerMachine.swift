@@ -36,6 +36,11 @@ struct SchedulerMachine: Sendable {
 
     mutating func podChanged(from old: CoreV1.Pod?, to new: CoreV1.Pod?, now: Instant) {
         guard let pod = new ?? old else { return }
+        // After a relist, a pod and its successor of the same name come as one change.
+        if let old, old.metadata.uid != pod.metadata.uid {
+            self.remove(old, now: now)
+            return self.podChanged(from: nil, to: pod, now: now)
+        }
         guard new != nil, pod.status.phase != "Succeeded", pod.status.phase != "Failed" else {
             return self.remove(pod, now: now)
         }
@@ -49,7 +54,8 @@ struct SchedulerMachine: Sendable {
         }
         let nominated = pod.status.nominatedNodeName
         if nominated != old?.status.nominatedNodeName ?? "" { self.cluster.nominate(pod, to: nominated) }
-        if self.isResponsible(for: pod), !self.cluster.isAssumed(key) {
+        if self.isResponsible(for: pod) {
+            // An assumed pod stays in flight there.
             self.queue.set(pod, now: now)
         } else if pod.metadata.deletionTimestamp != nil {
             self.queue.remove(key)
@@ -59,7 +65,7 @@ struct SchedulerMachine: Sendable {
     mutating func nodeChanged(from old: CoreV1.Node?, to new: CoreV1.Node?, now: Instant) {
         guard let new else {
             if let old { self.cluster.removeNode(old.metadata.name) }
-            return
+            return self.queue.wake(.nodeGone, now: now)
         }
         self.cluster.set(new)
         // Heartbeats, which are most changes of nodes, help nobody.
@@ -86,9 +92,11 @@ struct SchedulerMachine: Sendable {
 
     private mutating func remove(_ pod: CoreV1.Pod, now: Instant) {
         let key = ObjectKey(pod.metadata)
+        let tookRoom =
+            !pod.spec.nodeName.isEmpty || self.cluster.isAssumed(pod) || self.cluster.nomination(of: key) != nil
         self.cluster.removePod(key)
         self.queue.remove(key)
-        if !pod.spec.nodeName.isEmpty { self.queue.wake(.podGone, now: now) }
+        if tookRoom { self.queue.wake(.podGone, now: now) }
     }
 
     private func isResponsible(for pod: CoreV1.Pod) -> Bool {
@@ -142,7 +150,7 @@ struct SchedulerMachine: Sendable {
     mutating func bindingFailed(of pod: CoreV1.Pod, isGone: Bool, now: Instant) {
         let key = ObjectKey(pod.metadata)
         // The watch may have told by now that the pod is bound after all, or gone.
-        guard self.cluster.isAssumed(key) else { return }
+        guard self.cluster.isAssumed(pod) else { return }
         self.cluster.removePod(key)
         if isGone { self.queue.remove(key) } else { self.retry(pod, now: now) }
         self.queue.wake(.podGone, now: now)
@@ -150,6 +158,7 @@ struct SchedulerMachine: Sendable {
 
     /// The victims are being deleted, and the pod waits for their end.
     mutating func didPreempt(for pod: CoreV1.Pod, plugins: Set<String>, now: Instant) {
+        guard self.isQueued(pod) else { return }
         self.queue.unschedulable(ObjectKey(pod.metadata), plugins: plugins, now: now)
     }
 
@@ -157,7 +166,13 @@ struct SchedulerMachine: Sendable {
         self.retry(pod, now: now)
     }
 
+    /// False once the pod is bound, deleted or replaced, which may be before the result of a write for it comes.
+    private func isQueued(_ pod: CoreV1.Pod) -> Bool {
+        self.queue.pod(ObjectKey(pod.metadata))?.metadata.uid == pod.metadata.uid
+    }
+
     private mutating func retry(_ pod: CoreV1.Pod, now: Instant) {
+        guard self.isQueued(pod) else { return }
         self.cluster.nominate(pod, to: pod.status.nominatedNodeName)
         self.queue.failed(ObjectKey(pod.metadata), now: now)
     }

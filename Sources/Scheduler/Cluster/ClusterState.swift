@@ -7,8 +7,8 @@ struct ClusterState: Sendable {
     private var states: [String: NodeState] = [:]
     /// The node of every assigned pod.
     private var places: [ObjectKey: String] = [:]
-    /// Pods whose binding is under way: their node is decided, but not yet written.
-    private var assumed: Set<ObjectKey> = []
+    /// The UIDs of pods whose binding is under way: their node is decided, but not yet written.
+    private var assumed: [ObjectKey: String] = [:]
     /// Pods without a node for which room is being made on one.
     private var nominations: [ObjectKey: (pod: ScheduledPod, node: String)] = [:]
     /// The PodDisruptionBudgets.
@@ -46,13 +46,13 @@ struct ClusterState: Sendable {
         let scheduled = ScheduledPod(pod)
         self.removePod(scheduled.key)
         self.places[scheduled.key] = node
-        if isAssumed { self.assumed.insert(scheduled.key) }
+        if isAssumed { self.assumed[scheduled.key] = pod.metadata.uid }
         self.states[node, default: NodeState(name: node)].add(scheduled)
     }
 
     /// A pod uses nothing any more.
     mutating func removePod(_ key: ObjectKey) {
-        self.assumed.remove(key)
+        self.assumed[key] = nil
         self.nominations[key] = nil
         guard let node = self.places.removeValue(forKey: key) else { return }
         self.states[node]?.remove(key)
@@ -60,7 +60,7 @@ struct ClusterState: Sendable {
     }
 
     /// The pod's node is decided and only still to be written.
-    func isAssumed(_ key: ObjectKey) -> Bool { self.assumed.contains(key) }
+    func isAssumed(_ pod: CoreV1.Pod) -> Bool { self.assumed[ObjectKey(pod.metadata)] == pod.metadata.uid }
 
     /// Room is being made for a pod on a node, or, if that is empty, on none any more.
     mutating func nominate(_ pod: CoreV1.Pod, to node: String) {

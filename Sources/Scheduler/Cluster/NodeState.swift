@@ -29,18 +29,22 @@ struct NodeState: Sendable {
     }
 
     mutating func add(_ pod: ScheduledPod) {
-        self.remove(pod.key)
+        precondition(self.pods[pod.key] == nil, "\(pod.key) is on \(self.name) already")
         self.pods[pod.key] = pod
         self.requested = self.requested + pod.demand.requests
         self.scoredRequests = self.scoredRequests + pod.demand.scoredRequests
     }
 
     mutating func remove(_ key: ObjectKey) {
-        guard let pod = self.pods.removeValue(forKey: key) else { return }
+        guard let pod = self.pods.removeValue(forKey: key) else {
+            preconditionFailure("\(key) is not on \(self.name)")
+        }
+        guard !self.requested.isSaturated, !self.scoredRequests.isSaturated else {
+            self.requested = self.pods.values.reduce(ResourceAmounts()) { $0 + $1.demand.requests }
+            self.scoredRequests = self.pods.values.reduce(ResourceAmounts()) { $0 + $1.demand.scoredRequests }
+            return
+        }
         self.requested = self.requested - pod.demand.requests
         self.scoredRequests = self.scoredRequests - pod.demand.scoredRequests
     }
-
-    /// The pods in the order of their names, so that decisions repeat.
-    var sortedPods: [ScheduledPod] { self.pods.sorted { $0.key < $1.key }.map(\.value) }
 }

@@ -24,6 +24,11 @@ struct ResourceAmounts: Hashable, Sendable {
         }
     }
 
+    /// A sum may have been cut off, so that its parts cannot be subtracted again.
+    var isSaturated: Bool {
+        Swift.max(self.milliCPU, self.memoryBytes, self.storageBytes) == .max || self.others.values.contains(.max)
+    }
+
     static func + (left: ResourceAmounts, right: ResourceAmounts) -> ResourceAmounts {
         Self.combine(left, with: right) { Self.bounded($0.addingReportingOverflow($1), $0) }
     }

@@ -20,7 +20,8 @@ struct PreemptionCandidate: Sendable {
         // No priority is below 0 here, so that more pods never do less harm.
         let sum = self.victims.reduce(0) { $0 + Int64($1.priority) - Int64(Int32.min) }
         let started = self.victims.filter { $0.priority == highest }.map(\.startTime).min() ?? ScheduledPod.notStarted
-        return (self.violations, highest, sum, self.victims.count, -started.nanosecondsSinceEpoch)
+        // The complement reverses the order as a negation would, and has a value for the earliest time, too.
+        return (self.violations, highest, sum, self.victims.count, ~started.nanosecondsSinceEpoch)
     }
 }
 

@@ -4,9 +4,9 @@ internal import KubernetesClient
 
 /// The pods that wait for a node. A pure machine.
 ///
-/// Active pods are decided about in order of priority, then of age. A pod that found no node waits until something
-/// happens that may help it, five minutes at most, and then at least until its back-off is over: 1 s after the first
-/// failure, 10 s after many.
+/// Active pods are decided about in order of priority, then of their time in the queue. A pod that found no node waits
+/// until something happens that may help it, five minutes at most, and then at least until its back-off is over: 1 s
+/// after the first failure, 10 s after many.
 struct SchedulingQueue: Sendable {
     static let initialBackoff = Duration.seconds(1)
     static let maxBackoff = Duration.seconds(10)
@@ -32,6 +32,7 @@ struct SchedulingQueue: Sendable {
         var place: Place
         var attempts = 0
         var backoffUntil: Instant?
+        /// The time of its arrival, or of its last failed attempt.
         var added: Instant
         /// Something happened while it was in flight.
         var isWoken = false
@@ -98,6 +99,7 @@ struct SchedulingQueue: Sendable {
     /// The pod in flight found no node.
     mutating func unschedulable(_ key: ObjectKey, plugins: Set<String>, now: Instant) {
         guard var entry = self.entries[key] else { return }
+        entry.added = now
         entry.backoffUntil = now + Self.backoff(attempts: entry.attempts)
         entry.place = .unschedulable(since: now, plugins: plugins)
         self.entries[key] = entry.isWoken ? Self.woken(entry, now: now) : entry
@@ -106,6 +108,7 @@ struct SchedulingQueue: Sendable {
     /// The pod in flight could not be bound.
     mutating func failed(_ key: ObjectKey, now: Instant) {
         guard var entry = self.entries[key] else { return }
+        entry.added = now
         entry.place = .backoff(until: now + Self.backoff(attempts: entry.attempts))
         self.entries[key] = entry
     }
@@ -146,7 +149,9 @@ extension SchedulingQueue {
     enum WakeEvent: Hashable, Sendable, CaseIterable {
         /// A node is new, or has changed in a way that matters.
         case node
-        /// A pod that was bound is gone.
+        /// A node is gone, and maybe a topology domain with it.
+        case nodeGone
+        /// A pod that was bound, assumed or nominated is gone.
         case podGone
         /// A pod has been bound, or its labels have changed.
         case podPlaced
@@ -158,7 +163,7 @@ extension SchedulingQueue {
             switch self {
             case .node: nil
             case .podGone: [ResourceFit.name, NodePorts.name, TopologySpread.name, PodAffinityFilter.name]
-            case .podPlaced: [TopologySpread.name, PodAffinityFilter.name]
+            case .podPlaced, .nodeGone: [TopologySpread.name, PodAffinityFilter.name]
             case .volume: [VolumeBinding.name]
             }
         }

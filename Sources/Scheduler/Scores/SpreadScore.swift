@@ -17,7 +17,10 @@ enum SpreadScore: Score {
                 return sum + Double(constraint.counts[value] ?? 0) / Double(max(1, constraint.maxSkew))
             }
         }
-        return Self.normalized(raw, reversed: true)
+        // A node outside of the topology that the pod names is no empty domain.
+        let keys = pod.pod.spec.topologySpreadConstraints.isEmpty ? [] : constraints.map(\.topologyKey)
+        let scores = Self.normalized(raw, reversed: true) ?? raw.map { _ in 100 }
+        return zip(nodes, scores).map { node, score in keys.allSatisfy { node.labels[$0] != nil } ? score : 0 }
     }
 
     /// Pods of one replica set or service are best apart, even if nobody said so: the template's hash, or else all
