@@ -175,11 +175,7 @@ struct PodTroubleTests {
 extension SimulatedPod {
     /// A pod that has not been looked at yet, changed before it is.
     static func held(_ pod: CoreV1.Pod, _ change: (inout SimulatedPod) -> Void) -> SimulatedPod {
-        var finished = pod
-        finished.status.phase = "Failed"
-        var simulated = SimulatedPod(finished)
-        simulated.log = []
-        simulated.machine = PodMachine(pod: pod, node: Self.node, now: simulated.now)
+        var simulated = SimulatedPod(unseen: pod)
         change(&simulated)
         simulated.feed(.desired(pod))
         return simulated

@@ -7,6 +7,12 @@ import Wire
 /// A pod's machine on a simulated node: actions are answered at once, time passes only when a test says so, and
 /// everything that happens is remembered in order.
 struct SimulatedPod {
+    enum Happening {
+        case step(String)
+        case event(PodEvent)
+        case status(CoreV1.PodStatus)
+    }
+
     var machine: PodMachine
     var now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
     /// How far somebody has set the machine's clock ahead.
@@ -17,6 +23,8 @@ struct SimulatedPod {
     var log: [String] = []
     var events: [PodEvent] = []
     var statuses: [CoreV1.PodStatus] = []
+    /// Steps, events and statuses together, with their moments.
+    var timeline: [(Instant, Happening)] = []
     /// How often the runtime was asked what it holds.
     var looks = 0
     /// Images the node has.
@@ -31,6 +39,8 @@ struct SimulatedPod {
     var probeOutcomes: [String: ProbeOutcome] = [:]
     /// Pre-stop hooks do not end.
     var slowHooks = false
+    /// The results of pulls that last until `endPulls`; nil: pulls end at once.
+    var heldPulls: [PodInput]?
     /// Containers that ignore the request to stop.
     var stubborn: Set<String> = []
     /// Stubborn containers that were asked to stop.
@@ -44,6 +54,11 @@ struct SimulatedPod {
         self.machine = PodMachine(pod: pod, node: node, now: self.now)
         self.runtime = runtime
         self.feed(.desired(pod))
+    }
+
+    /// A pod that the machine has not been told of yet.
+    init(unseen pod: CoreV1.Pod) {
+        self.machine = PodMachine(pod: pod, node: Self.node, now: self.now)
     }
 
     static let node = NodeFacts(name: "node-1", ips: ["192.168.0.9"], cpuCores: 4, memoryBytes: 8 << 30)
@@ -67,7 +82,10 @@ struct SimulatedPod {
         while !inputs.isEmpty {
             let before = self.machine.status
             let actions = self.machine.handle(inputs.removeFirst(), now: self.now, wall: self.wall)
-            if self.machine.isStatusKnown, self.machine.status != before { self.statuses.append(self.machine.status) }
+            if self.machine.isStatusKnown, self.machine.status != before {
+                self.statuses.append(self.status)
+                self.timeline.append((self.now, .status(self.status)))
+            }
             for action in actions { inputs += self.perform(action) }
         }
     }
@@ -116,6 +134,10 @@ struct SimulatedPod {
         self.feed(.runtimeChanged(nil))
     }
 
+    mutating func endPulls() {
+        for result in self.heldPulls.take() ?? [] { self.feed(result) }
+    }
+
     private mutating func perform(_ action: PodAction) -> [PodInput] {
         switch action {
         case .observe:
@@ -137,12 +159,9 @@ struct SimulatedPod {
             return [.imageInspected(container: name, .success(found))]
         case .pullImage(let name):
             let image = self.image(of: name)
-            if let error = self.brokenImages[image] {
-                return self.note("pull \(image)", [.imagePulled(container: name, .failure(OperationError(error)))])
-            }
-            self.images.insert(image)
-            let pulled = PulledImage(reference: "sha256:\(image)", sizeBytes: 42, duration: .milliseconds(1500))
-            return self.note("pull \(image)", [.imagePulled(container: name, .success(pulled))])
+            let result = PodInput.imagePulled(container: name, self.pull(image))
+            self.heldPulls?.append(result)
+            return self.note("pull \(image)", self.heldPulls == nil ? [result] : [])
         case .startContainer(let request): return self.start(request)
         case .runPreStop(let id, let name, _):
             return self.note("hook \(name)", self.slowHooks ? [] : [.preStopRan(id: id)])
@@ -166,7 +185,9 @@ struct SimulatedPod {
         case .deleteObject: return self.note("delete", [.objectDeleted])
         case .event(let event):
             self.events.append(event)
-            return self.note("event \(event.reason) \(event.message)", [])
+            self.log.append("event \(event.reason) \(event.message)")
+            self.timeline.append((self.now, .event(event)))
+            return []
         case .wake(let at):
             self.wakes.append(at)
             return []
@@ -175,10 +196,17 @@ struct SimulatedPod {
 
     private mutating func note(_ line: String, _ inputs: [PodInput]) -> [PodInput] {
         self.log.append(line)
+        self.timeline.append((self.now, .step(line)))
         return inputs
     }
 
     private func image(of name: String) -> String { self.machine.desired.container(name)?.image ?? "" }
+
+    private mutating func pull(_ image: String) -> Result<PulledImage, OperationError> {
+        if let error = self.brokenImages[image] { return .failure(OperationError(error)) }
+        self.images.insert(image)
+        return .success(PulledImage(reference: "sha256:\(image)", sizeBytes: 42, duration: .milliseconds(1500)))
+    }
 
     private mutating func runSandbox(_ attempt: UInt32) -> [PodInput] {
         if !self.sandboxFailures.isEmpty {

@@ -23,9 +23,11 @@ struct ContainerTrack: Hashable, Sendable {
     var crashBackOff = BackOff.kubernetes
     /// The exited container whose back-off was announced, so that it is announced once.
     var announcedCrash: String?
+    /// The id of the container that the kubelet stopped in order to restart it, whatever its exit code.
+    var stoppedForRestart: String?
     /// Being created and started.
     var isStarting = false
-    /// The waiting reason of a failed start, until the next attempt.
+    /// The waiting reason of a failed start, until the next attempt has ended.
     var problem: WaitingReason?
     var retryAt: Instant?
     var probes: ContainerProbes?

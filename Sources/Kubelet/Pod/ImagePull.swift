@@ -5,7 +5,12 @@ internal import Wire
 /// The image of one container or image volume: looked for, pulled as its pull policy says, and backed off.
 struct ImagePull: Hashable, Sendable {
     private enum State: Hashable {
-        case unknown, inspecting, pulling
+        case unknown
+        /// With the reason of the attempt before, which is shown until this one has ended.
+        case inspecting(retrying: WaitingReason?)
+        case pulling(retrying: WaitingReason?)
+        /// An inspection or a pull is under way for an image that is wanted no more.
+        case outdated
         case present(reference: String)
         case failed(Failure, Recheck)
     }
@@ -36,10 +41,16 @@ struct ImagePull: Hashable, Sendable {
         self.fieldPath = fieldPath
     }
 
-    var isInspecting: Bool { self.state == .inspecting }
+    var isInspecting: Bool { if case .inspecting = self.state { true } else { false } }
 
     /// The waiting reason of a container whose image cannot be had.
-    var problem: WaitingReason? { if case .failed(let failure, _) = self.state { failure.reason } else { nil } }
+    var problem: WaitingReason? {
+        switch self.state {
+        case .failed(let failure, _): failure.reason
+        case .inspecting(let reason), .pulling(let reason): reason
+        case .unknown, .outdated, .present: nil
+        }
+    }
 
     var dueMoments: [Instant?] {
         guard case .failed(let failure, let recheck) = self.state else { return [] }
@@ -51,7 +62,7 @@ struct ImagePull: Hashable, Sendable {
     mutating func ensure(for container: CoreV1.Container, now: Instant, into actions: inout [PodAction]) -> String? {
         switch self.state {
         case .present(let reference): return reference
-        case .inspecting, .pulling, .failed(_, .running): return nil
+        case .inspecting, .pulling, .outdated, .failed(_, .running): return nil
         case .failed(let failure, let recheck) where failure.retryAt > now:
             guard case .due(let due) = recheck, due <= now else { return nil }
             self.state = .failed(failure, .running)
@@ -61,7 +72,7 @@ struct ImagePull: Hashable, Sendable {
                 self.fail(WaitingReason("InvalidImageName", problem), of: container, now: now, into: &actions)
                 return nil
             }
-            self.state = .inspecting
+            self.state = .inspecting(retrying: self.problem)
         }
         actions.append(.inspectImage(container: container.name))
         return nil
@@ -77,6 +88,7 @@ struct ImagePull: Hashable, Sendable {
         case .failed(let failure, .running) where (try? result.get()) == nil:
             return self.state = .failed(failure, .due(now + Self.recheckInterval))
         case .inspecting, .failed(_, .running): break
+        case .outdated: return self.forget()
         // The question was asked before `forget`.
         case .unknown, .pulling, .present, .failed: return
         }
@@ -94,7 +106,7 @@ struct ImagePull: Hashable, Sendable {
             actions.append(self.warning(reason: "ErrImageNeverPull", message: text))
             self.fail(WaitingReason("ErrImageNeverPull", text), of: container, now: now, into: &actions)
         case .success:
-            self.state = .pulling
+            self.state = .pulling(retrying: self.problem)
             let text = "Pulling image \"\(container.image)\""
             actions.append(.event(.normal("Pulling", text, fieldPath: self.fieldPath)))
             actions.append(.pullImage(container: container.name))
@@ -107,6 +119,7 @@ struct ImagePull: Hashable, Sendable {
         now: Instant,
         into actions: inout [PodAction]
     ) {
+        guard self.state != .outdated else { return self.forget() }
         switch result {
         case .success(let image):
             self.state = .present(reference: image.reference)
@@ -137,6 +150,15 @@ struct ImagePull: Hashable, Sendable {
 
     /// Has the next start look for the image again, as its pull policy wants.
     mutating func forget() { self.state = .unknown }
+
+    /// The container has another image now: nothing that is known of the old one counts.
+    mutating func startOver() {
+        self.resetBackOff()
+        switch self.state {
+        case .inspecting, .pulling, .outdated, .failed(_, .running): self.state = .outdated
+        case .unknown, .present, .failed: self.state = .unknown
+        }
+    }
 
     mutating func resetBackOff() { self.backOff = .kubernetes }
 

@@ -11,14 +11,25 @@ struct PodContainers: Sendable {
         /// The status as last computed, or that of an earlier kubelet.
         let status: CoreV1.PodStatus
         let stops: ContainerStops
+
+        /// All regular containers have had their run, of some of which only the status still tells.
+        var hasLostContainers: Bool {
+            let open = self.desired.containers.filter { self.observation.latest($0.name)?.state != .exited }
+            return !open.isEmpty
+                && open.allSatisfy { container in
+                    self.observation.latest(container.name) == nil
+                        && self.status.containerStatuses.contains { $0.name == container.name && $0.hasRun }
+                }
+        }
     }
 
-    /// A running container that is to be stopped and started anew.
-    struct Restart {
+    /// A container that is to be stopped while its pod goes on.
+    struct Kill {
         var container: ObservedContainer
         var message: String
         /// A probe's own grace period.
         var grace: Duration?
+        var restarts = true
     }
 
     /// By container name.
@@ -36,8 +47,18 @@ struct PodContainers: Sendable {
     /// One of them is being created and started.
     var isStarting: Bool { self.tracks.values.contains(where: \.isStarting) }
 
+    /// Follows a change of the spec. Back-offs are those of an image, and end with it.
+    mutating func update(from old: DesiredPod, to desired: DesiredPod) {
+        self.track(desired)
+        for container in desired.initContainers + desired.containers
+        where old.container(container.name)?.image != container.image {
+            self.tracks[container.name]?.image.startOver()
+            self.tracks[container.name]?.crashBackOff = .kubernetes
+        }
+    }
+
     /// Adds the containers that are new in the spec.
-    mutating func track(_ desired: DesiredPod) {
+    private mutating func track(_ desired: DesiredPod) {
         for container in desired.initContainers {
             self.track(container.name, as: container.restartPolicy == "Always" ? .sidecar : .initial)
         }
@@ -65,6 +86,8 @@ struct PodContainers: Sendable {
                 continue
             }
             guard track.probes?.containerID != latest.id, !track.isStarting else { continue }
+            // Without probes it is neither started nor ready while it is being killed.
+            if track.problem?.reason == StartFailure.Stage.postStart.rawValue { continue }
             let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
             let old = statuses.first { $0.containerID.hasSuffix(latest.id) }
             let startedAt = latest.startedAt.map(steady) ?? now
@@ -85,15 +108,15 @@ struct PodContainers: Sendable {
             ephemeralContainers: facts.desired.ephemeralContainers,
             restartPolicy: facts.desired.restartPolicy,
             observation: facts.observation,
-            startedSidecars: Set(self.tracks.filter { $0.value.probes?.isStarted == true }.keys)
+            tracks: self.tracks
         )
     }
 
     /// The moments at which a retry or a probe is due.
     func dueMoments(in observation: PodObservation?, now: Instant) -> [Instant?] {
-        var moments: [Instant?] = []
+        var moments = self.nextProbes
         for (name, track) in self.tracks {
-            moments += [track.retryAt, track.probes?.nextRun]
+            moments.append(track.retryAt)
             moments += track.image.dueMoments
             if let latest = observation?.latest(name), latest.state == .exited, !track.isStarting {
                 moments.append(track.crashBackOff.retry(after: self.exitTimes[latest.id] ?? now))
@@ -184,10 +207,7 @@ struct PodContainers: Sendable {
         let name = latest.name
         guard let track = self.tracks[name] else { return false }
         let failure = self.exitTimes[latest.id] ?? now
-        guard let retryAt = track.crashBackOff.retry(after: failure), retryAt > now else {
-            if track.problem?.reason == "CrashLoopBackOff" { self.tracks[name]?.problem = nil }
-            return false
-        }
+        guard let retryAt = track.crashBackOff.retry(after: failure), retryAt > now else { return false }
         let id = "\(pod.metadata.name)_\(pod.metadata.namespace)(\(pod.metadata.uid))"
         let delay = DurationText.rounded(track.crashBackOff.current)
         let text = "back-off \(delay) restarting failed container=\(name) pod=\(id)"
@@ -208,6 +228,7 @@ struct PodContainers: Sendable {
         into actions: inout [PodAction]
     ) {
         guard var track = self.tracks[name] else { return }
+        precondition(track.isStarting, "the start of \(name) has ended, but was not under way")
         let path = track.fieldPath
         track.isStarting = false
         if wasCreated {
@@ -260,11 +281,14 @@ struct PodContainers: Sendable {
 
     // MARK: Probes
 
+    var nextProbes: [Instant?] { self.tracks.values.map(\.probes?.nextRun) }
+
     mutating func runProbes(given facts: Facts, now: Instant, into actions: inout [PodAction]) {
         for container in facts.desired.initContainers + facts.desired.containers {
-            guard var probes = self.tracks[container.name]?.probes, !facts.stops.contains(probes.containerID) else {
-                continue
-            }
+            guard var probes = self.tracks[container.name]?.probes,
+                facts.observation.latest(container.name)?.state == .running
+            else { continue }
+            probes.isStopping = facts.stops.contains(probes.containerID)
             for kind in probes.begin(now: now) {
                 actions.append(.probe(container: container.name, id: probes.containerID, kind))
             }
@@ -297,20 +321,28 @@ struct PodContainers: Sendable {
 
     // MARK: Running containers
 
-    /// The containers that a probe has given up or whose spec changed.
-    func restarts(given facts: Facts) -> [Restart] {
+    /// The containers that a probe has given up or whose spec changed. An init container runs to its end.
+    func kills(given facts: Facts) -> [Kill] {
         (facts.desired.initContainers + facts.desired.containers).compactMap { container in
-            guard let (latest, track) = self.running(container.name, given: facts) else { return nil }
+            guard let (latest, track) = self.running(container.name, given: facts), track.role != .initial else {
+                return nil
+            }
             if let kind = track.probes?.deadly, track.probes?.containerID == latest.id {
-                let text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe, will be restarted"
+                let restarts = track.role == .sidecar || facts.desired.restartPolicy != "Never"
+                var text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe"
+                if restarts { text += ", will be restarted" }
                 let probe = kind == .startup ? container.startupProbe : container.livenessProbe
                 let grace = probe?.terminationGracePeriodSeconds.map { Duration.wished(seconds: $0) }
-                return Restart(container: latest, message: text, grace: grace)
+                return Kill(container: latest, message: text, grace: grace, restarts: restarts)
             }
             guard !latest.hash.isEmpty, latest.hash != ContainerHash.of(container) else { return nil }
             let text = "Container \(container.name) definition changed, will be restarted"
-            return Restart(container: latest, message: text)
+            return Kill(container: latest, message: text)
         }
+    }
+
+    mutating func willRestart(_ container: ObservedContainer) {
+        self.tracks[container.name]?.stoppedForRestart = container.id
     }
 
     /// The containers that have other resources than were allocated to them, in order.

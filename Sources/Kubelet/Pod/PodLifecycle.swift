@@ -7,8 +7,7 @@ struct PodLifecycle {
     let ephemeralContainers: [CoreV1.Container]
     let restartPolicy: String
     let observation: PodObservation
-    /// Running sidecars whose start-up probe has succeeded.
-    let startedSidecars: Set<String>
+    let tracks: [String: ContainerTrack]
 
     /// `Succeeded` or `Failed` when nothing of the pod is to run any more.
     var terminalPhase: String? {
@@ -22,11 +21,12 @@ struct PodLifecycle {
         }
         var codes: [Int32] = []
         for container in self.containers {
-            guard let latest = self.observation.latest(container.name), latest.state == .exited else { return nil }
+            guard let latest = self.observation.latest(container.name), latest.state == .exited,
+                !self.restarts(container, after: latest)
+            else { return nil }
             codes.append(latest.exitCode)
         }
-        if codes.allSatisfy({ $0 == 0 }) { return "Succeeded" }
-        return self.restartPolicy == "Never" ? "Failed" : nil
+        return codes.allSatisfy { $0 == 0 } ? "Succeeded" : "Failed"
     }
 
     /// The containers that are to be started now, in order. Whether back-off and image allow it is another matter.
@@ -38,7 +38,7 @@ struct PodLifecycle {
             let latest = self.observation.latest(container.name, in: sandboxID)
             if Self.isSidecar(container) {
                 if latest?.state != .running { wanted.append(container) }
-                if !isInitialized, latest?.state != .running || !self.startedSidecars.contains(container.name) {
+                if !isInitialized, latest?.state != .running || !self.isStarted(container) {
                     return wanted
                 }
                 continue
@@ -58,7 +58,7 @@ struct PodLifecycle {
         return self.initContainers.allSatisfy { container in
             let latest = self.observation.latest(container.name, in: sandboxID)
             if Self.isSidecar(container) {
-                return latest?.state == .running && self.startedSidecars.contains(container.name)
+                return latest?.state == .running && self.isStarted(container)
             }
             return latest?.state == .exited && latest?.exitCode == 0
         }
@@ -69,16 +69,18 @@ struct PodLifecycle {
         switch latest.state {
         case .running: return false
         case .created, .unknown: return true
-        case .exited: return Self.restarts(container, after: latest.exitCode, policy: self.restartPolicy)
+        case .exited: return self.restarts(container, after: latest)
         }
     }
 
-    /// True if the restart policy restarts a container that has exited.
-    static func restarts(_ container: CoreV1.Container, after exitCode: Int32, policy: String) -> Bool {
-        if Self.isSidecar(container) { return true }
-        switch policy {
+    private func isStarted(_ sidecar: CoreV1.Container) -> Bool { self.tracks[sidecar.name]?.probes?.isStarted == true }
+
+    /// True if a container that has exited runs again: by the restart policy, or because it was stopped for that.
+    func restarts(_ container: CoreV1.Container, after exited: ObservedContainer) -> Bool {
+        if Self.isSidecar(container) || self.tracks[container.name]?.stoppedForRestart == exited.id { return true }
+        switch self.restartPolicy {
         case "Never": return false
-        case "OnFailure": return exitCode != 0
+        case "OnFailure": return exited.exitCode != 0
         default: return true
         }
     }

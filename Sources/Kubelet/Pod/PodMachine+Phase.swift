@@ -47,7 +47,8 @@ extension PodMachine {
 
         /// Takes a pod whose containers have ended to a step of the clean-up.
         mutating func advance(to cleanup: Cleanup) {
-            if let termination = self.termination { self = .terminated(termination, cleanup) }
+            guard let termination = self.termination else { preconditionFailure("clean-up \(cleanup) while \(self)") }
+            self = .terminated(termination, cleanup)
         }
 
         private mutating func updateTermination(_ change: (inout Termination) -> Void) {

@@ -163,8 +163,9 @@ struct PodMachine: Sendable {
     }
 
     private mutating func adopt(_ pod: CoreV1.Pod) {
-        self.desired = DesiredPod(pod, node: self.node)
-        self.containers.track(self.desired)
+        let desired = DesiredPod(pod, node: self.node)
+        self.containers.update(from: self.desired, to: desired)
+        self.desired = desired
     }
 
     /// Makes the pod a failed one by the kubelet's own decision, unless it is going anyway.
@@ -192,11 +193,15 @@ struct PodMachine: Sendable {
         if self.phase.isRunning, let deadline = self.activeDeadline, deadline <= now {
             let text = "Pod was active on the node longer than the specified deadline"
             self.phase.terminate(failure: Failure(reason: WaitingReason("DeadlineExceeded", text)))
+            actions.append(.event(.normal("DeadlineExceeded", text)))
         }
         self.containers.showImageBackOffs(of: self.desired, now: now, into: &actions)
         // Each step may lead to the next phase, whose step then follows at once.
         if self.phase.isRunning { self.planRunning(for: observation, now: now, into: &actions) }
-        guard !self.phase.isRunning, self.stopContainers(in: observation, now: now, into: &actions) else { return }
+        guard !self.phase.isRunning else { return }
+        guard self.stopContainers(in: observation, now: now, into: &actions) else {
+            return self.containers.runProbes(given: self.facts, now: now, into: &actions)
+        }
         if case .terminating = self.phase {
             self.updateStatus(isFinal: true, now: now)
             self.phase.advance(to: .pending(retryAt: nil))
@@ -208,7 +213,8 @@ struct PodMachine: Sendable {
         self.volumes.plan(for: self.desired, now: now, into: &actions)
         self.containers.sync(with: self.facts, wallLead: self.wallLead, now: now)
         let lifecycle = self.containers.lifecycle(given: self.facts)
-        guard lifecycle.terminalPhase == nil else { return self.phase.terminate() }
+        let isLost = self.desired.restartPolicy == "Never" && self.facts.hasLostContainers
+        guard lifecycle.terminalPhase == nil, !isLost else { return self.phase.terminate() }
         let hasVolumes = self.volumes.isMounted
         let sandbox = self.sandboxes.ensureReady(in: observation, hasVolumes: hasVolumes, now: now, into: &actions)
         guard let sandbox else { return }
@@ -218,11 +224,13 @@ struct PodMachine: Sendable {
         if self.canResize {
             for container in self.resize.plan(self.containers.resizes(given: self.facts), now: now, into: &actions) {
                 let text = "Container \(container.name) resize requires restart"
+                self.containers.willRestart(container)
                 self.stop(container, message: text, now: now, into: &actions)
             }
         }
-        for restart in self.containers.restarts(given: self.facts) {
-            self.stop(restart.container, message: restart.message, grace: restart.grace, now: now, into: &actions)
+        for kill in self.containers.kills(given: self.facts) {
+            if kill.restarts { self.containers.willRestart(kill.container) }
+            self.stop(kill.container, message: kill.message, grace: kill.grace, now: now, into: &actions)
         }
         guard !self.containers.isStarting else { return }
         let waiting = lifecycle.toStart(in: sandbox.id)
@@ -322,8 +330,9 @@ struct PodMachine: Sendable {
         case .running:
             moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.volumes.nextDue, self.resize.retryAt]
             moments += self.containers.dueMoments(in: self.runtime.observation, now: now)
+        case .terminating: moments += self.containers.nextProbes
         case .terminated(_, .pending(let retryAt)): moments.append(retryAt)
-        case .terminating, .terminated, .finished: break
+        case .terminated, .finished: break
         }
         // Whatever is overdue and was not acted on waits for something else than time.
         guard let due = moments.compactMap({ $0 }).filter({ $0 > now }).min() else { return self.nextWake = nil }

@@ -44,7 +44,7 @@ struct PodSandboxes: Sendable {
         }
         guard hasVolumes, self.startRetryAt ?? now <= now else { return nil }
         self.start = .running
-        actions.append(.runSandbox(attempt: newest.map { $0.attempt + 1 } ?? 0))
+        actions.append(.runSandbox(attempt: newest?.attempt.next ?? 0))
         return nil
     }
 
@@ -61,6 +61,7 @@ struct PodSandboxes: Sendable {
         now: Instant,
         into actions: inout [PodAction]
     ) {
+        precondition(self.isStarting, "a sandbox's start ended with \(result) while it was \(self.start)")
         switch result {
         case .success:
             self.start = .none

@@ -59,6 +59,7 @@ struct PodVolumes: Sendable {
         now: Instant,
         into actions: inout [PodAction]
     ) {
+        precondition(self.isMounting, "a mount that was not under way ended with \(result) in \(self.state)")
         let isOutdated = self.mount == .toRepeat
         self.mount = .none
         if isOutdated, let desired { self.requestMount(for: desired, into: &actions) }
@@ -74,7 +75,8 @@ struct PodVolumes: Sendable {
     }
 
     mutating func unmount(into actions: inout [PodAction]) {
-        guard self.isMounted else { return }
+        // A mount that failed has left what came before it.
+        if case .unmounted = self.state { return }
         self.state = .unmounted
         actions.append(.unmountVolumes)
     }

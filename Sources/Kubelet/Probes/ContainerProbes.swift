@@ -5,6 +5,8 @@ internal import KubernetesAPI
 struct ContainerProbes: Hashable, Sendable {
     /// The running container they are of.
     let containerID: String
+    /// The container is being stopped: only its readiness is still probed.
+    var isStopping = false
     private var machines: [ProbeMachine]
 
     /// The probes of a container that runs since `startedAt`. A kubelet that finds the container ready from an earlier
@@ -69,5 +71,6 @@ struct ContainerProbes: Hashable, Sendable {
 
     private var active: [ProbeMachine] {
         self.machines.filter { self.isStarted ? $0.kind != .startup : $0.kind == .startup }
+            .filter { !self.isStopping || $0.kind == .readiness }
     }
 }

@@ -72,9 +72,8 @@ struct PodConditions {
     ) -> CoreV1.PodCondition {
         if phase == "Succeeded" { return self.condition("Initialized", isTrue: true, reason: "PodCompleted") }
         if isInitialized || statuses.isEmpty { return self.condition("Initialized", isTrue: true) }
-        let names = statuses.filter { $0.state.terminated?.exitCode != 0 && !($0.ready && $0.started == true) }.map(
-            \.name
-        )
+        let started = self.sidecars(statuses).filter { $0.started == true }.map(\.name)
+        let names = statuses.filter { !$0.ready && !started.contains($0.name) }.map(\.name)
         let text = "containers with incomplete status: [\(names.joined(separator: " "))]"
         return self.condition("Initialized", isTrue: false, reason: "ContainersNotInitialized", message: text)
     }

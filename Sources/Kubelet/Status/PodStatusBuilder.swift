@@ -26,24 +26,29 @@ struct PodStatusBuilder {
         self.observation.sandboxes.first.flatMap { $0.isReady ? $0 : nil }
     }
 
-    func build() -> CoreV1.PodStatus {
-        var status = self.previous
-        let lifecycle = PodLifecycle(
+    private var lifecycle: PodLifecycle {
+        PodLifecycle(
             initContainers: self.initContainers,
             containers: self.containers,
             ephemeralContainers: self.ephemeralContainers,
             restartPolicy: self.restartPolicy,
             observation: self.observation,
-            startedSidecars: Set(self.tracks.filter { $0.value.probes?.isStarted == true }.keys)
+            tracks: self.tracks
         )
-        let isInitialized = lifecycle.isInitialized(in: self.observation.sandboxes.first?.id)
+    }
+
+    func build() -> CoreV1.PodStatus {
+        var status = self.previous
+        let isInitialized = self.lifecycle.isInitialized(in: self.observation.sandboxes.first?.id)
         status.initContainerStatuses = self.statuses(of: self.initContainers, old: self.previous.initContainerStatuses)
         status.containerStatuses = self.statuses(of: self.containers, old: self.previous.containerStatuses)
         status.ephemeralContainerStatuses = self.statuses(
             of: self.ephemeralContainers,
             old: self.previous.ephemeralContainerStatuses
         )
-        status.phase = self.phase(status, lifecycle, isInitialized: isInitialized)
+        status.phase = self.phase(status, isInitialized: isInitialized)
+        let wasInitialized = isInitialized || status.containerStatuses.contains(where: \.hasRun)
+        if self.isOver, wasInitialized { status.containerStatuses = status.containerStatuses.map(Self.ended) }
         if let failure = self.failure, Self.terminalPhases.contains(status.phase) {
             status.reason = failure.reason
             status.message = failure.message
@@ -58,7 +63,7 @@ struct PodStatusBuilder {
         status.conditions = conditions.make(
             phase: status.phase,
             isSandboxReady: self.sandbox != nil && !self.isOver,
-            isInitialized: isInitialized,
+            isInitialized: wasInitialized,
             initContainers: status.initContainerStatuses,
             containers: status.containerStatuses
         )
@@ -70,23 +75,17 @@ struct PodStatusBuilder {
     private static let terminalPhases = ["Succeeded", "Failed"]
 
     /// A pod is over when its last container is, whatever was decided about it before; and what is over stays so.
-    private func phase(_ status: CoreV1.PodStatus, _ lifecycle: PodLifecycle, isInitialized: Bool) -> String {
+    private func phase(_ status: CoreV1.PodStatus, isInitialized: Bool) -> String {
         if Self.terminalPhases.contains(self.previous.phase) { return self.previous.phase }
         if self.isOver {
             if self.failure != nil { return "Failed" }
-            if !self.isLeaving, let phase = lifecycle.terminalPhase { return phase }
+            if !self.isLeaving, let phase = self.lifecycle.terminalPhase { return phase }
             let ends = status.containerStatuses.map {
                 $0.state.terminated?.exitCode ?? $0.lastState.terminated?.exitCode
             }
             return ends.allSatisfy { $0 == 0 } ? "Succeeded" : "Failed"
         }
-        guard isInitialized else { return "Pending" }
-        for container in status.containerStatuses {
-            // One that has never run.
-            let isNew = container.state.waiting != nil && container.lastState.terminated == nil
-            if isNew { return "Pending" }
-        }
-        return "Running"
+        return isInitialized && status.containerStatuses.allSatisfy(\.hasRun) ? "Running" : "Pending"
     }
 
     private func fillAddresses(_ status: inout CoreV1.PodStatus) {
@@ -127,7 +126,7 @@ struct PodStatusBuilder {
         self.fillResources(&status, container: container, latest: latest, track: track)
         if let before = self.observation.previous(to: latest) {
             status.lastState.terminated = self.terminated(before)
-        } else if let old, old.containerID == status.containerID {
+        } else if let old, old.containerID == status.containerID || old.containerID.isEmpty {
             status.lastState = old.lastState
         }
         switch latest.state {
@@ -173,7 +172,7 @@ struct PodStatusBuilder {
         // An init container that is through is as ready as it can be.
         if track.role == .initial, latest.exitCode == 0 { status.ready = true }
         // Of one that is not started again it is told how it ended, not what stood in the way.
-        let comesAgain = PodLifecycle.restarts(container, after: latest.exitCode, policy: self.restartPolicy)
+        let comesAgain = self.lifecycle.restarts(container, after: latest)
         if comesAgain, !self.isOver, self.failure == nil, let problem = self.problem(track) {
             status.state.waiting = CoreV1.ContainerStateWaiting {
                 $0.reason = problem.reason
@@ -199,19 +198,29 @@ struct PodStatusBuilder {
             status.restartCount = comesAgain ? old.restartCount.next : old.restartCount
             status.lastState = old.state.terminated != nil ? old.state : old.lastState
             if old.state.running != nil {
-                status.lastState = CoreV1.ContainerState()
-                status.lastState.terminated = CoreV1.ContainerStateTerminated {
-                    $0.reason = "ContainerStatusUnknown"
-                    $0.message =
-                        "The container could not be located when the pod was deleted.  "
-                        + "The container used to be Running"
-                    $0.exitCode = 137
-                }
+                status.lastState = Self.unknownEnd(when: "the pod was deleted.  The container used to be Running")
             }
             if self.isOver { status.state = status.lastState }
         }
         if status.state.terminated == nil { status.state.waiting = self.waiting(track) }
         return status
+    }
+
+    /// The final status of a container: nothing waits in a pod that is over.
+    private static func ended(_ status: CoreV1.ContainerStatus) -> CoreV1.ContainerStatus {
+        var status = status
+        if status.state.waiting != nil { status.state = Self.unknownEnd(when: "the pod was terminated") }
+        return status
+    }
+
+    private static func unknownEnd(when occasion: String) -> CoreV1.ContainerState {
+        CoreV1.ContainerState {
+            $0.terminated = CoreV1.ContainerStateTerminated {
+                $0.reason = "ContainerStatusUnknown"
+                $0.message = "The container could not be located when \(occasion)"
+                $0.exitCode = 137
+            }
+        }
     }
 
     private func waiting(_ track: ContainerTrack) -> CoreV1.ContainerStateWaiting {
@@ -224,8 +233,7 @@ struct PodStatusBuilder {
     }
 
     private func problem(_ track: ContainerTrack) -> WaitingReason? {
-        if let reason = track.image.problem { return reason }
-        return track.isStarting ? nil : track.problem
+        track.image.problem ?? track.problem
     }
 
     private func terminated(_ container: ObservedContainer) -> CoreV1.ContainerStateTerminated {
@@ -240,4 +248,8 @@ struct PodStatusBuilder {
             $0.containerID = "\(self.node.runtimeName)://\(container.id)"
         }
     }
+}
+
+extension CoreV1.ContainerStatus {
+    var hasRun: Bool { self.state.running != nil || self.state.terminated != nil || self.lastState.terminated != nil }
 }
