@@ -45,8 +45,8 @@ extension DNSMessage {
             let length = Int(try reader.readUInt16())
             guard length <= reader.remaining else { throw DNSMessageError(.truncated, at: reader.offset) }
             if type == .opt {
-                // RFC 6891 §6.1.1: one OPT record at most; its class and time to live have other meanings.
-                guard self.extensions == nil else { throw DNSMessageError(.badRecord, at: start) }
+                // RFC 6891 §6.1: one OPT record at most, for the root; its class and TTL have other meanings.
+                guard self.extensions == nil, name.labels.isEmpty else { throw DNSMessageError(.badRecord, at: start) }
                 self.extensions = Extensions(
                     udpSizeBytesMax: recordClass,
                     version: UInt8(timeToLive >> 16 & 0xFF),

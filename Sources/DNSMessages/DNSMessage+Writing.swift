@@ -29,6 +29,10 @@ extension DNSMessage {
             }
             counts.append(count)
         }
+        precondition(
+            writer.bytes.count <= limit || counts == [0, 0, 0],
+            "records up to byte \(writer.bytes.count) of \(limit)"
+        )
         if let extensions = self.extensions {
             extensions.write(to: &writer)
             counts[2] += 1

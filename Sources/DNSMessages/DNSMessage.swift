@@ -70,8 +70,9 @@ package struct DNSMessage: Hashable, Sendable {
         response.recursionAvailable = true
         response.responseCode = code
         response.questions = self.questions
-        if self.extensions != nil {
-            response.extensions = Extensions(udpSizeBytesMax: 1232)
+        if let extensions = self.extensions {
+            // RFC 3225 §3: the DO bit is copied.
+            response.extensions = Extensions(udpSizeBytesMax: 1232, wantsSignatures: extensions.wantsSignatures)
         }
         return response
     }

@@ -34,6 +34,7 @@ struct DNSWriter {
         for index in name.labels.indices {
             let suffix = Array(keys[index...])
             if compressed, let place = self.places[suffix] {
+                precondition(place < min(self.bytes.count, 0x4000), "pointer to \(place) at \(self.bytes.count)")
                 self.write(0xC000 | UInt16(place))
                 return
             }
@@ -41,6 +42,10 @@ struct DNSWriter {
             if self.bytes.count < 0x4000, self.places[suffix] == nil {
                 self.places[suffix] = self.bytes.count
             }
+            precondition(
+                (1...DNSName.labelSizeBytesMax).contains(name.labels[index].count),
+                "label \(index) has \(name.labels[index].count) bytes"
+            )
             self.write(UInt8(name.labels[index].count))
             self.write(name.labels[index])
         }

@@ -48,6 +48,7 @@ package struct ChunkQueue: Sendable {
 
     private mutating func moveUp() {
         if self.isEmpty {
+            precondition(self.bytes == 0, "\(self.bytes) bytes are left after all \(self.start) chunks")
             self.chunks.removeAll(keepingCapacity: true)
             self.start = 0
         } else if self.start >= Self.gapMax, self.start * 2 >= self.chunks.count {

@@ -50,10 +50,13 @@ enum HTTP2Callbacks {
         }
         nghttp2_session_callbacks_set_on_frame_not_send_callback(callbacks) { _, frame, code, user in
             guard let frame, UInt32(frame.pointee.hd.type) == NGHTTP2_HEADERS.rawValue else { return 0 }
-            let isRefused =
-                code == NGHTTP2_ERR_START_STREAM_NOT_ALLOWED.rawValue
-                || code == NGHTTP2_ERR_SESSION_CLOSING.rawValue
-            HTTP2Callbacks.sink(user)?.headNotSent(frame.pointee.hd.stream_id, isRefused: isRefused)
+            let reason: HTTP2ErrorCode =
+                switch nghttp2_error(rawValue: code) {
+                case NGHTTP2_ERR_START_STREAM_NOT_ALLOWED, NGHTTP2_ERR_SESSION_CLOSING: .refusedStream
+                case NGHTTP2_ERR_STREAM_CLOSING: .cancel
+                default: .internalError
+                }
+            HTTP2Callbacks.sink(user)?.headNotSent(frame.pointee.hd.stream_id, reason: reason)
             return 0
         }
         nghttp2_session_callbacks_set_on_frame_send_callback(callbacks) { _, frame, user in

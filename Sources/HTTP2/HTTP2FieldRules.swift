@@ -13,6 +13,7 @@ struct HTTP2FieldRules {
 
     private var seen: PseudoFields = []
     private var isPastPseudoFields = false
+    private var isConnect = false
     private let isRequest: Bool
 
     /// Rules for the head of a request, or for trailers.
@@ -32,6 +33,7 @@ struct HTTP2FieldRules {
         }
         guard self.isRequest, !self.isPastPseudoFields else { return false }
         if Self.equal(name, ":method") {
+            self.isConnect = Self.equal(value, "CONNECT")
             return self.note(.method) && nghttp2_check_method(value.baseAddress, value.count) != 0
         }
         if Self.equal(name, ":path") {
@@ -41,10 +43,11 @@ struct HTTP2FieldRules {
         return Self.equal(name, ":authority") && self.note(.authority)
     }
 
-    /// True if a header block ending here has the required pseudo-headers.
+    /// True if a header block ending here has the required pseudo-headers (RFC 9113 §8.3.1, §8.5).
     var isComplete: Bool {
         guard self.isRequest else { return true }
-        return self.seen.contains(.method) && self.seen.contains(.path) == self.seen.contains(.scheme)
+        return self.isConnect
+            ? self.seen == [.method, .authority] : self.seen.isSuperset(of: [.method, .scheme, .path])
     }
 
     private mutating func note(_ field: PseudoFields) -> Bool { self.seen.insert(field).inserted }

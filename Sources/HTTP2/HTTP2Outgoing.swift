@@ -30,6 +30,7 @@ final class HTTP2Outgoing {
 
     /// Moves the first `count` bytes, which must be there, into `output`.
     func move(_ count: Int, to output: inout HTTP2Output) {
+        precondition(count <= self.bytes, "DATA frame of \(count) bytes from a body of \(self.bytes)")
         var left = count
         while left > 0, let chunk = self.chunks.popFirst(upTo: left) {
             left -= chunk.readableBytes

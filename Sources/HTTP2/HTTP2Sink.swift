@@ -119,7 +119,7 @@ final class HTTP2Sink {
             return .proceed
         case NGHTTP2_DATA.rawValue:
             if isEnd { self.events.append(.end(streamID)) }
-            return isEnd || frame.hd.length > 0 ? .proceed : self.countControlFrame()
+            return isEnd || frame.hd.length > frame.data.padlen ? .proceed : self.countControlFrame()
         case NGHTTP2_PING.rawValue:
             if isAck { self.events.append(.pong(Self.number(frame.ping.opaque_data))) }
         case NGHTTP2_GOAWAY.rawValue:
@@ -178,19 +178,22 @@ final class HTTP2Sink {
     /// Forgets what was not sent of a stream's body.
     func dropBody(of streamID: Int32) {
         guard let body = self.outgoing[streamID] else { return }
+        precondition(body.bytes <= self.unsentBytes, "dropped \(body.bytes) of \(self.unsentBytes) bytes")
         self.unsentBytes -= body.bytes
         body.drop()
     }
 
     func closed(_ streamID: Int32, _ code: UInt32) {
         if let body = self.outgoing.removeValue(forKey: streamID) { self.unsentBytes -= body.bytes }
+        // Right after `headNotSent`, nghttp2 closes the stream of a request itself.
+        if case .closed(let last, _) = self.events.last, last.rawValue == streamID { return }
         self.events.append(.closed(HTTP2StreamID(rawValue: streamID), HTTP2ErrorCode(rawValue: code)))
     }
 
     /// A head could not be sent: its stream will never be.
-    func headNotSent(_ streamID: Int32, isRefused: Bool) {
+    func headNotSent(_ streamID: Int32, reason: HTTP2ErrorCode) {
         guard self.outgoing[streamID] != nil else { return }
-        self.closed(streamID, (isRefused ? HTTP2ErrorCode.refusedStream : .internalError).rawValue)
+        self.closed(streamID, reason.rawValue)
     }
 
     // MARK: Output
@@ -200,6 +203,7 @@ final class HTTP2Sink {
         guard bytes > 0 else { return }
         self.refillControlFrames()
         self.outgoing[streamID]?.move(bytes, to: &self.output)
+        precondition(bytes <= self.unsentBytes, "sent \(bytes) of \(self.unsentBytes) bytes")
         self.unsentBytes -= bytes
         self.events.append(.sent(HTTP2StreamID(rawValue: streamID), bytes: bytes))
     }

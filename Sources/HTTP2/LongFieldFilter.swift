@@ -91,6 +91,10 @@ struct LongFieldFilter {
     private mutating func hold(_ bytes: ByteBuffer) -> [Piece] {
         if bytes.readableBytes > self.heldBytesMax { self.isOff = true }
         if self.isOff { return [Piece(bytes: bytes)] }
+        precondition(
+            self.seenBytes <= bytes.readableBytes,
+            "examined \(self.seenBytes) of \(bytes.readableBytes) bytes"
+        )
         self.held = bytes
         return []
     }

@@ -6,7 +6,7 @@ package struct LogEntry: Hashable, Sendable {
         case command = 0
         /// Nothing: a new leader commits one of its own term so that earlier terms' entries are committed with it.
         case leadership = 1
-        /// A `MembershipChange`, which takes effect where and when the entry is handed out to be applied.
+        /// A `MembershipChange`, which takes effect on each member as soon as its log has the entry.
         case membership = 2
     }
 

@@ -1,5 +1,5 @@
 /// The position of an entry in the replicated log; the first entry has index 1.
-package struct LogIndex: Comparable, Hashable, Sendable {
+package struct LogIndex: Comparable, Hashable, Sendable, CustomStringConvertible {
     /// The number; 0 stands for "before the first entry".
     package var rawValue: UInt64
 
@@ -10,6 +10,8 @@ package struct LogIndex: Comparable, Hashable, Sendable {
 
     /// Before the first entry.
     package static let zero = LogIndex(0)
+
+    package var description: String { String(self.rawValue) }
 
     package static func < (left: LogIndex, right: LogIndex) -> Bool {
         left.rawValue < right.rawValue

@@ -54,6 +54,7 @@ struct Progress: Sendable {
     }
 
     mutating func didSend(_ entries: [LogEntry]) {
+        precondition(self.matchIndex < self.nextIndex, "sent from \(self.nextIndex), but \(self.matchIndex) match")
         switch self.mode {
         case .probing:
             self.mode = .probing(isPaused: true)
@@ -143,6 +144,10 @@ struct Progress: Sendable {
     private mutating func forgetFirst() {
         guard let first = self.inFlight.popFirst() else { return }
         self.inFlightWeight -= first.weight
+        precondition(
+            self.inFlight.isEmpty == (self.inFlightWeight == 0),
+            "\(self.inFlight.count) messages in flight weigh \(self.inFlightWeight)"
+        )
     }
 
     private mutating func forgetAll() {

@@ -53,7 +53,7 @@ struct RaftLog: Sendable {
 
     /// Entries from `start` on, as many as fit, but at least one.
     func slice(from start: LogIndex, through end: LogIndex, bytesMax: Int) -> [LogEntry] {
-        guard start <= end, start > self.base.index, end <= self.lastIndex else { return [] }
+        guard start <= end else { return [] }
         let range = self.offset(of: start)...self.offset(of: end)
         var bytes = 0
         var count = 0
@@ -67,7 +67,7 @@ struct RaftLog: Sendable {
 
     /// Adds an entry of this member's own at the end.
     mutating func append(_ entry: LogEntry) {
-        precondition(entry.index == self.lastIndex.next, "entries follow each other")
+        precondition(entry.index == self.lastIndex.next, "entry \(entry.index) appended after \(self.lastIndex)")
         self.entries.append(entry)
         self.uncommittedBytes += entry.weight
     }
@@ -77,7 +77,7 @@ struct RaftLog: Sendable {
     mutating func merge(_ incoming: [LogEntry]) throws(RaftError) -> ArraySlice<LogEntry> {
         guard let firstNew = incoming.firstIndex(where: { self.term(at: $0.index) != $0.term }) else { return [] }
         let start = incoming[firstNew].index
-        guard start > self.base.index else { return [] }
+        precondition(start <= self.lastIndex.next, "entry \(start) merged after \(self.lastIndex)")
         if start <= self.lastIndex {
             guard start > self.commitIndex else {
                 throw RaftError(.committedEntryReplaced, "at \(start.rawValue), committed \(self.commitIndex.rawValue)")
@@ -105,7 +105,8 @@ struct RaftLog: Sendable {
     }
 
     mutating func didPersist(through index: LogIndex) {
-        self.durableIndex = max(self.durableIndex, min(index, self.lastIndex))
+        precondition(index <= self.lastIndex, "persisted \(index) of a log that ends at \(self.lastIndex)")
+        self.durableIndex = max(self.durableIndex, index)
     }
 
     /// Committed entries to apply next. They are durable here, so that applied state is never ahead of the log.
@@ -126,6 +127,7 @@ struct RaftLog: Sendable {
 
     /// Starts over after a snapshot.
     mutating func restore(_ snapshot: LogSnapshot) {
+        precondition(snapshot.index > self.commitIndex, "snapshot at \(snapshot.index), committed \(self.commitIndex)")
         self.base = (snapshot.index, snapshot.term)
         self.entries = []
         self.durableIndex = snapshot.index
@@ -134,12 +136,32 @@ struct RaftLog: Sendable {
         self.uncommittedBytes = 0
     }
 
+    /// Traps unless base ≤ handed out ≤ committed, durable ≤ last.
+    func checkInvariants() {
+        let (applied, committed, durable) = (self.handedOutIndex, self.commitIndex, self.durableIndex)
+        let last = self.lastIndex
+        precondition(self.base.index <= applied, "compacted \(self.base.index), but handed out \(applied)")
+        precondition(applied <= committed, "handed out \(applied), but committed \(committed)")
+        precondition(applied <= durable, "handed out \(applied), but persisted \(durable)")
+        precondition(committed <= last, "committed \(committed) of a log that ends at \(last)")
+        precondition(durable <= last, "persisted \(durable) of a log that ends at \(last)")
+        precondition(
+            (self.uncommittedBytes == 0) == (committed == last),
+            "\(self.uncommittedBytes) uncommitted bytes in (\(committed), \(last)]"
+        )
+    }
+
     private func weight(from start: LogIndex, through end: LogIndex) -> Int {
         guard start <= end else { return 0 }
         return (self.offset(of: start)...self.offset(of: end)).reduce(0) { $0 + self.entries[$1].weight }
     }
 
     private func offset(of index: LogIndex) -> Int {
-        index.distance(from: self.base.index) - 1
+        let offset = index.distance(from: self.base.index) - 1
+        precondition(
+            self.entries.indices.contains(offset),
+            "entry \(index) is outside of the log (\(self.base.index), \(self.lastIndex)]"
+        )
+        return offset
     }
 }

@@ -45,4 +45,22 @@ package struct RaftMessage: Hashable, Sendable {
         self.term = term
         self.body = body
     }
+
+    /// False for what no correct member sends and no log may hold: terms and indexes that could overflow, entries with
+    /// gaps or from a later term than their sender's, a membership that cannot be read.
+    var isWellFormed: Bool {
+        guard self.term.rawValue <= Int64.max else { return false }
+        switch self.body {
+        case .append(let previousIndex, _, let entries, _):
+            return entries.enumerated().allSatisfy { offset, entry in
+                entry.index == previousIndex.advanced(by: offset + 1) && entry.term <= self.term
+                    && (entry.kind != .membership || entry.membershipChange != nil)
+            }
+        case .snapshot(let snapshot):
+            return snapshot.index.rawValue <= Int64.max && snapshot.term <= self.term
+        case .voteRequest, .voteResponse, .appendAccepted, .appendRejected, .heartbeat, .heartbeatResponse, .proposal,
+            .readRequest, .readResponse, .timeoutNow:
+            return true
+        }
+    }
 }

@@ -8,6 +8,7 @@ extension RaftNode {
 
     /// `isForced`: the leader asked for it, so that having a leader is no reason to refuse a vote.
     mutating func becomeCandidate(isForced: Bool = false) {
+        precondition(!self.isLeader, "leader \(self.id) of term \(self.term) campaigns")
         self.role = .candidate
         self.term = self.term.next
         self.vote = self.id

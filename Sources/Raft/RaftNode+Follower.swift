@@ -1,5 +1,6 @@
 extension RaftNode {
     mutating func becomeFollower(term: Term, leader: NodeID?) {
+        precondition(term >= self.term, "follower of term \(term) after term \(self.term)")
         if term > self.term {
             self.term = term
             self.vote = nil
@@ -29,6 +30,7 @@ extension RaftNode {
         entries: [LogEntry],
         commitIndex: LogIndex
     ) throws(RaftError) {
+        self.require(.follower)
         if previous.index < self.log.commitIndex {
             // An old message: all it can bring up to the commit index is here already.
             self.send(.appendAccepted(matchIndex: self.log.commitIndex), to: leader)
@@ -43,10 +45,6 @@ extension RaftNode {
             self.send(.appendRejected(previousIndex: previous.index, hintIndex: hint), to: leader)
             return
         }
-        // Entries that do not follow each other can not be merged: dropped, the leader's next message mends it.
-        for (offset, entry) in entries.enumerated() where entry.index != previous.index.advanced(by: offset + 1) {
-            return
-        }
         let added = try self.log.merge(entries)
         if let first = added.first {
             // Entries that were replaced never were: neither were the memberships that they brought.
@@ -59,6 +57,7 @@ extension RaftNode {
     }
 
     mutating func install(_ snapshot: LogSnapshot, from leader: NodeID) {
+        self.require(.follower)
         guard snapshot.index > self.log.commitIndex else {
             self.send(.appendAccepted(matchIndex: self.log.commitIndex), to: leader)
             return

@@ -1,5 +1,6 @@
 extension RaftNode {
     mutating func becomeLeader() {
+        self.require(.candidate)
         self.role = .leader
         self.leader = self.id
         self.electionElapsed = 0
@@ -81,13 +82,16 @@ extension RaftNode {
 
     /// Commits what a quorum holds, if it is of this term (Raft §5.4.2). Followers learn of it with the next `Ready`.
     mutating func commitByQuorum() {
+        self.require(.leader)
         let progress = self.progress
         let quorumIndex = self.membership.quorumIndex { progress[$0]?.matchIndex ?? .zero }
+        precondition(quorumIndex <= self.lastIndex, "a quorum has \(quorumIndex), the leader \(self.lastIndex)")
         guard self.log.term(at: quorumIndex) == self.term, self.log.commit(to: quorumIndex) else { return }
         self.startEarlyReads()
     }
 
     mutating func sendHeartbeats() {
+        self.require(.leader)
         for peer in self.peers {
             let known = self.progress[peer]?.matchIndex ?? .zero
             let commitIndex = min(known, self.log.commitIndex)
@@ -97,6 +101,7 @@ extension RaftNode {
 
     /// Sends every follower what it lacks, as far as it may receive, and how far the log is committed.
     mutating func replicate() {
+        self.require(.leader)
         for peer in self.peers {
             while self.hasMore(for: peer), self.sendAppend(to: peer) {}
             self.tellCommitIndex(to: peer)

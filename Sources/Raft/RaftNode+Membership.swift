@@ -30,6 +30,8 @@ extension RaftNode {
     mutating func adoptMembership(of entries: some Sequence<LogEntry>) {
         for entry in entries {
             guard let change = entry.membershipChange else { continue }
+            let latest = self.memberships[self.memberships.count - 1].index
+            precondition(entry.index > latest, "membership from entry \(entry.index) after that from \(latest)")
             self.memberships.append((entry.index, change.membership))
             guard self.role == .leader else { continue }
             for peer in change.membership.all where self.progress[peer] == nil {
@@ -45,7 +47,7 @@ extension RaftNode {
         let membership = self.membership
         for peer in self.progress.keys.sorted() where !membership.contains(peer) {
             // The last it hears is that it is gone.
-            self.tellCommitIndex(to: peer)
+            if peer != self.id { self.tellCommitIndex(to: peer) }
             self.progress[peer] = nil
         }
         if let transfer = self.transfer, !membership.isVoter(transfer.target) { self.transfer = nil }

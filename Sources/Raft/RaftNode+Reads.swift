@@ -23,7 +23,12 @@ extension RaftNode {
     }
 
     private mutating func startRead(_ request: ReadQueue.Request) {
-        guard !self.membership.isSoleVoter(self.id), !self.hasLease else {
+        self.require(.leader)
+        precondition(
+            self.log.term(at: self.commitIndex) == self.term,
+            "read index \(self.commitIndex) is no entry of term \(self.term)"
+        )
+        guard !self.membership.isSoleVoter(self.id) else {
             self.answer(ReadQueue.Confirmed(request: request, index: self.log.commitIndex))
             return
         }
@@ -32,17 +37,8 @@ extension RaftNode {
     }
 
     private mutating func startReadRound() {
-        self.reads.startRound(now: self.now)
+        self.reads.startRound()
         self.sendHeartbeats()
-    }
-
-    /// True if the leader lease holds: a quorum confirmed this leader so recently that no other can have been elected
-    /// since.
-    private var hasLease: Bool {
-        guard self.settings.readsByLease, self.transfer == nil, let confirmedAt = self.reads.confirmedAt else {
-            return false
-        }
-        return self.now - confirmedAt < self.settings.electionTicks
     }
 
     /// The leader has committed an entry of its own term: the reads that waited for it may be asked about.

@@ -3,6 +3,7 @@ extension RaftNode {
     package mutating func step(_ message: RaftMessage) throws(RaftError) {
         // A message for somebody else, or from nobody: dropped, for it can only come from a mix-up of addresses.
         guard message.to == self.id, message.from != self.id else { return }
+        guard message.isWellFormed else { return }
         if message.term > self.term {
             guard self.acceptsNewerTerm(of: message) else { return }
         } else if message.term < self.term {
@@ -18,6 +19,8 @@ extension RaftNode {
         case .voteRequest(let lastIndex, let lastTerm, let isTrial, _):
             self.answerVote(message, lastIndex: lastIndex, lastTerm: lastTerm, isTrial: isTrial)
         case .voteResponse(let granted, let isTrial):
+            // A pre-vote is granted for one term: a late one from an earlier ballot says nothing about this one.
+            if isTrial, granted, message.term != self.term.next { return }
             self.didVote(message.from, granted: granted, isTrial: isTrial)
         case .append(let previousIndex, let previousTerm, let entries, let commitIndex):
             self.follow(message.from)

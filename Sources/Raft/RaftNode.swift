@@ -147,6 +147,7 @@ package struct RaftNode: Sendable {
         ready.entries = self.log.unstable
         ready.committed = committed
         let state = HardState(term: self.term, vote: self.vote, commitIndex: self.log.commitIndex)
+        self.checkInvariants()
         if state != self.persistedHardState { ready.hardState = state }
         ready.mustSync =
             !ready.entries.isEmpty || ready.snapshot != nil || state.term != self.persistedHardState.term
@@ -163,11 +164,33 @@ package struct RaftNode: Sendable {
         if self.role == .leader { self.didAdvance(self.id, to: last.index) }
     }
 
+    /// Traps before a state that contradicts itself, or what is on disk, gets to the disk or to a peer.
+    private func checkInvariants() {
+        self.log.checkInvariants()
+        let persisted = self.persistedHardState
+        precondition(self.term >= persisted.term, "term \(self.term) after term \(persisted.term)")
+        if self.term == persisted.term, let vote = persisted.vote {
+            precondition(self.vote == vote, "vote for \(self.vote, default: "nobody") after one for \(vote)")
+        }
+        precondition(
+            self.isLeader == (self.leader == self.id),
+            "\(self.role) \(self.id) takes \(self.leader, default: "nobody") for the leader"
+        )
+        let changed = self.memberships[self.memberships.count - 1].index
+        precondition(changed <= self.lastIndex, "membership from entry \(changed), the log ends at \(self.lastIndex)")
+    }
+
     // MARK: For the roles
+
+    /// Traps in any other role.
+    func require(_ role: Role, in function: StaticString = #function) {
+        precondition(self.role == role, "\(function) is for a \(role), not a \(self.role)")
+    }
 
     /// Adds an entry to the log as its leader.
     @discardableResult
     mutating func appendOwn(_ kind: LogEntry.Kind, _ data: [UInt8]) -> LogEntry {
+        self.require(.leader)
         let entry = LogEntry(term: self.term, index: self.log.lastIndex.next, kind: kind, data: data)
         self.log.append(entry)
         if kind == .membership { self.adoptMembership(of: CollectionOfOne(entry)) }
@@ -184,6 +207,7 @@ package struct RaftNode: Sendable {
     /// Queues a message. A leader's vouches for nothing on its disk but its term, which a sole voter that has just
     /// elected itself has not written yet: forgotten in a crash, that term could get another leader.
     mutating func send(_ body: RaftMessage.Body, to peer: NodeID, term: Term? = nil) {
+        precondition(peer != self.id, "\(self.role) \(peer) sends to itself")
         let message = RaftMessage(from: self.id, to: peer, term: term ?? self.term, body: body)
         if self.role == .leader, self.persistedHardState.term == self.term {
             self.pending.earlyMessages.append(message)

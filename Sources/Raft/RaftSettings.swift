@@ -19,9 +19,6 @@ package struct RaftSettings: Hashable, Sendable {
     package var inFlightBytesMax: Int = 16 << 20
     /// The maximum number of reads awaiting confirmation.
     package var readsWaitingMax: Int = 1 << 16
-    /// True for lease-based reads: a leader that a quorum confirmed less than `electionTicks` ago serves reads without
-    /// asking again. It relies on clocks that tick at the same rate everywhere, and all members must agree on it.
-    package var readsByLease = false
     /// Makes election timeouts of members differ, and runs repeat.
     package var seed: UInt64
 

@@ -24,10 +24,7 @@ struct ReadQueue: Sendable {
     private var confirmed: [NodeID: UInt64] = [:]
     /// The present round, 0 before the first.
     private(set) var round: UInt64 = 0
-    private var startedAt = 0
     private var isUnderway = false
-    /// The start tick of the latest confirmed round.
-    private(set) var confirmedAt: Int?
 
     var count: Int { self.current.count + self.next.count }
 
@@ -37,12 +34,11 @@ struct ReadQueue: Sendable {
         return !self.isUnderway
     }
 
-    /// Starts a round, unless one is under way.
-    mutating func startRound(now: Int) {
-        guard !self.isUnderway else { return }
+    /// Starts a round for the reads that wait.
+    mutating func startRound() {
+        precondition(!self.isUnderway, "round \(self.round) is under way with \(self.current.count) reads")
         self.isUnderway = true
         self.round += 1
-        self.startedAt = now
         self.current = self.next
         self.next = []
     }
@@ -60,7 +56,6 @@ struct ReadQueue: Sendable {
         let reached = membership.quorumValue { $0 == id ? UInt64.max : confirmed[$0] ?? 0 }
         guard reached >= self.round else { return ([], false) }
         self.isUnderway = false
-        self.confirmedAt = self.startedAt
         defer { self.current = [] }
         return (self.current, !self.next.isEmpty)
     }

@@ -1,5 +1,5 @@
 /// A period with at most one leader; terms only grow.
-package struct Term: Comparable, Hashable, Sendable {
+package struct Term: Comparable, Hashable, Sendable, CustomStringConvertible {
     /// The number; 0 before the first election.
     package var rawValue: UInt64
 
@@ -7,6 +7,8 @@ package struct Term: Comparable, Hashable, Sendable {
     package init(_ rawValue: UInt64) {
         self.rawValue = rawValue
     }
+
+    package var description: String { String(self.rawValue) }
 
     package static func < (left: Term, right: Term) -> Bool {
         left.rawValue < right.rawValue

@@ -69,6 +69,8 @@ enum PlantedBug: String, CaseIterable {
                 guard case .voteResponse(false, let isTrial) = message.body else { return [message] }
                 var altered = message
                 altered.body = .voteResponse(granted: true, isTrial: isTrial)
+                // A pre-vote is denied with the voter's term, but granted with the one to come.
+                if isTrial { altered.term = message.term.next }
                 return [altered]
             }
         case .countsWhatWasOnlySent:

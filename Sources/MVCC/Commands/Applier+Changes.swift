@@ -1,5 +1,9 @@
 extension Applier {
     mutating func put(_ operation: PutOperation) throws(MVCCError) -> OperationResult {
+        precondition(
+            operation.lease == 0 || self.leases.contains(operation.lease),
+            "put with the unchecked lease \(operation.lease) at revision \(self.revision)"
+        )
         let head = try self.space.head(of: operation.key)
         let live = head.flatMap { $0.isTombstone ? nil : $0 }
         var previous: KeyValue?

@@ -61,6 +61,7 @@ package struct Applier<Space: KeyspaceWriter> {
             switch error.code {
             case .storage, .corrupt, .damaged: throw error
             case .compacted, .futureRevision, .keyNotFound, .leaseNotFound, .leaseExists, .noSpace, .corruptCluster:
+                precondition(self.currentCount == 0, "refused as \(error.code) after \(self.currentCount) changes")
                 return .refused(error)
             }
         }
@@ -134,6 +135,10 @@ package struct Applier<Space: KeyspaceWriter> {
 
     private mutating func finishTransaction() throws(MVCCError) {
         guard self.currentCount > 0 else { return }
+        precondition(
+            !self.keepsChanges || self.current.count == self.currentCount,
+            "\(self.current.count) events for \(self.currentCount) changes"
+        )
         try self.space.setCurrentRevision(self.space.currentRevision + 1)
         self.currentCount = 0
         guard self.keepsChanges else { return }

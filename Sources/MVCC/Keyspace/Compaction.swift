@@ -21,6 +21,7 @@ package struct Compaction: Hashable, Sendable {
 
     /// Looks at up to `count` records. Returns false when there is no more to do.
     package mutating func step(in space: some KeyspaceWriter, records count: Int) throws(MVCCError) -> Bool {
+        precondition(count > 0, "steps of \(count) records never reach revision \(self.target)")
         var garbage: [Garbage] = []
         var seen = 0
         var next: Revision?

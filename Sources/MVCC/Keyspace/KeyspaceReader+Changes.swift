@@ -13,7 +13,7 @@ extension KeyspaceReader {
         }
         var events: [ChangeEvent] = []
         var seen = 0
-        var next = self.currentRevision + 1
+        var next = max(start, self.currentRevision + 1)
         var last: Int64 = 0
         try self.visitRecords(from: Revision(main: start)) { revision, bytes throws(MVCCError) in
             if seen >= recordsMax, revision.main != last {

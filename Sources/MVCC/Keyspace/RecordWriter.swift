@@ -44,6 +44,7 @@ struct RecordWriter: ~Copyable {
         [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
             var writer = RecordWriter(UnsafeMutableRawBufferPointer(buffer))
             fill(&writer)
+            precondition(writer.position == count, "wrote \(writer.position) of \(count) bytes")
             initialized = writer.position
         }
     }

@@ -33,6 +33,7 @@ package struct RevisionRecord: Hashable, Sendable {
     package func encode(into buffer: UnsafeMutableRawBufferPointer) {
         var writer = RecordWriter(buffer)
         self.encode(into: &writer)
+        precondition(writer.position == buffer.count, "wrote \(writer.position) of \(buffer.count) bytes")
     }
 
     private func encode(into writer: inout RecordWriter) {

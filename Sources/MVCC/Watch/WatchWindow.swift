@@ -28,7 +28,7 @@ package struct WatchWindow: Sendable {
 
     /// Adds the changes of a revision, between which and the last there were none; drops the oldest that no longer fit.
     package mutating func append(_ events: [ChangeEvent], revision: Int64) {
-        precondition(revision > self.currentRevision, "revisions follow each other")
+        precondition(revision > self.currentRevision, "revision \(revision) after \(self.currentRevision)")
         let weight = events.reduce(0) { $0 + $1.weight }
         self.steps.append(Step(revision: revision, events: events, weight: weight))
         self.weight += weight
@@ -37,6 +37,7 @@ package struct WatchWindow: Sendable {
             self.weight -= oldest.weight
             self.firstRevision = oldest.revision + 1
         }
+        precondition(!self.steps.isEmpty || self.weight == 0, "no events weigh \(self.weight) at \(revision)")
     }
 
     /// Takes note that nothing changed up to a revision.

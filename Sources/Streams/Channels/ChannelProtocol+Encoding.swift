@@ -26,7 +26,7 @@ extension ChannelProtocol {
             message.writeImmutableBuffer(payload)
             return WebSocketFrame.encode(.binary, message, mask: mask)
         }
-        message.writeInteger(UInt8(ascii: "0") + channel % 10)
+        message.writeInteger(UInt8(ascii: "0") &+ channel)
         message.writeBytes(Data(payload.readableBytesView).base64EncodedData())
         return WebSocketFrame.encode(.text, message, mask: mask)
     }

@@ -8,7 +8,7 @@ package enum SPDYEvent: Hashable, Sendable {
     case replied(UInt32, SPDYHeaders, ends: Bool)
     /// Bytes of a stream; `ends`: the last ones.
     case data(UInt32, ByteBuffer, ends: Bool)
-    /// It has given a stream up.
+    /// It has given a stream up, or has lost it by sending after its end.
     case reset(UInt32, status: UInt32)
     /// It opens no more streams and takes none.
     case goAway

@@ -62,6 +62,7 @@ enum SPDYFrame {
     }
 
     static func writeData(_ stream: UInt32, flags: UInt8, length: Int, to output: inout ByteBuffer) {
+        precondition(length < 1 << 24, "frame of \(length) bytes on stream \(stream)")
         output.writeInteger(stream)
         output.writeInteger(UInt32(flags) << 24 | UInt32(length))
     }

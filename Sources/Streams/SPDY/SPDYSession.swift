@@ -60,6 +60,7 @@ package struct SPDYSession: ~Copyable {
         guard !self.isGoingAway else { throw SPDYError("the peer takes no more streams") }
         guard self.nextLocal < 0x7fff_ffff else { throw SPDYError("the session has used up its stream numbers") }
         let id = self.nextLocal
+        precondition(self.streams[id] == nil, "the \(self.role) opens stream \(id) twice")
         self.nextLocal += 2
         self.streams[id] = Stream(isLocalOver: ends)
         let block = self.compressor.compress(headers)
@@ -143,6 +144,10 @@ package struct SPDYSession: ~Copyable {
         var events: [SPDYEvent] = []
         while try self.advance(&events) {}
         self.pending.discardReadBytes()
+        precondition(
+            self.pending.readableBytes < SPDYFrame.headBytes + Self.controlBytesMax,
+            "holds \(self.pending.readableBytes) bytes, a control frame has \(Self.controlBytesMax)"
+        )
         return events
     }
 
@@ -158,7 +163,7 @@ package struct SPDYSession: ~Copyable {
         let start = self.pending.readerIndex
         guard let head = try SPDYFrame.head(&self.pending) else { return false }
         if head.isData {
-            self.beginData(head)
+            self.beginData(head, into: &events)
             return true
         }
         guard let kind = head.kind else {
@@ -176,13 +181,17 @@ package struct SPDYSession: ~Copyable {
         return true
     }
 
-    private mutating func beginData(_ head: SPDYFrame.Head) {
+    private mutating func beginData(_ head: SPDYFrame.Head, into events: inout [SPDYEvent]) {
         let stream = self.streams[head.stream]
         let isKnown = stream?.isRemoteOver == false
         let ends = head.flags & SPDYFrame.endFlag != 0
         self.data = (head.stream, head.length, ends, isKnown)
         // Of a stream that was given up bytes may still be on their way.
-        if stream?.isRemoteOver == true { self.writeReset(head.stream, .streamAlreadyClosed) }
+        guard stream?.isRemoteOver == true else { return }
+        // RST_STREAM closes the stream for its sender, too (SPDY/3 §2.4.2).
+        self.writeReset(head.stream, .streamAlreadyClosed)
+        self.streams[head.stream] = nil
+        events.append(.reset(head.stream, status: SPDYFrame.Status.streamAlreadyClosed.rawValue))
     }
 
     private mutating func receiveData(_ events: inout [SPDYEvent]) -> Bool {
@@ -216,9 +225,12 @@ package struct SPDYSession: ~Copyable {
             events.append(.replied(id, headers, ends: ends))
             if ends { self.end(id, isLocal: false) }
         case .headers:
-            _ = try Self.integer(&body)
-            // Nobody sends such; the compression's state must follow all the same.
+            let id = try Self.integer(&body) & 0x7fff_ffff
+            // Nobody reads these fields; the compression's state must follow all the same.
             _ = try self.decompressor.decompress(body)
+            guard flags & SPDYFrame.endFlag != 0, self.streams[id]?.isRemoteOver == false else { return }
+            events.append(.data(id, ByteBuffer(), ends: true))
+            self.end(id, isLocal: false)
         case .rstStream:
             let id = try Self.integer(&body) & 0x7fff_ffff
             let status = try Self.integer(&body)

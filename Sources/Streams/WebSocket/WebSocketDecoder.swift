@@ -30,6 +30,7 @@ package struct WebSocketDecoder: Sendable {
 
     /// Takes what came and returns what it means. After a close frame nothing counts any more.
     package mutating func receive(_ bytes: ByteBuffer) throws(WebSocketError) -> [WebSocketEvent] {
+        guard !self.isClosed else { return [] }
         self.pending.writeImmutableBuffer(bytes)
         var events: [WebSocketEvent] = []
         while !self.isClosed {
@@ -38,6 +39,10 @@ package struct WebSocketDecoder: Sendable {
             events.append(event)
         }
         self.pending.discardReadBytes()
+        precondition(
+            self.isClosed || self.pending.readableBytes < WebSocketFrame.controlBytesMax,
+            "holds \(self.pending.readableBytes) bytes, a control frame has \(WebSocketFrame.controlBytesMax)"
+        )
         return events
     }
 

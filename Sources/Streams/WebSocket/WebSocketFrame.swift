@@ -24,6 +24,7 @@ package enum WebSocketFrame {
     /// A frame that is a whole message, or a control frame. A client gives a mask, a server none.
     package static func encode(_ opcode: Opcode, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
         let count = payload.readableBytes
+        precondition(!opcode.isControl || count <= Self.controlBytesMax, "\(opcode) frame of \(count) bytes")
         var frame = ByteBuffer()
         frame.reserveCapacity(count + 14)
         frame.writeInteger(0x80 | opcode.rawValue)
