@@ -217,11 +217,15 @@ let package = Package(
         tests("CELTests", ["Core", "CEL"]),
         tests("WireTests", ["Wire"]),
         tests("KubernetesAPITests", ["Core", "CEL", "Wire", "KubernetesAPI"]),
-        tests("HTTP2Tests", ["Core", "HTTP2", "TransportTestSupport", nio]),
-        tests("StreamsTests", ["Core", "Streams", nio]),
-        tests("RaftTests", ["Core", "Raft", "TestSupport"]),
-        tests("MVCCTests", ["Core", "MVCC"]),
-        tests("DNSMessagesTests", ["Core", "DNSMessages"]),
+        tests(
+            "HTTP2Tests",
+            ["Core", "HTTP2", "TestSupport", "TransportTestSupport", nio],
+            resources: [.copy("Transcripts")]
+        ),
+        tests("StreamsTests", ["Core", "Streams", "TestSupport", nio], resources: [.copy("Transcripts")]),
+        tests("RaftTests", ["Core", "Raft", "TestSupport"], resources: [.copy("Transcripts")]),
+        tests("MVCCTests", ["Core", "MVCC", "TestSupport"], resources: [.copy("Transcripts")]),
+        tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], resources: [.copy("Transcripts")]),
         tests("LinuxTests", ["Linux"]),
         tests("IdentityTests", ["Core", "Identity"]),
         tests(

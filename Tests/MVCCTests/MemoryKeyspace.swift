@@ -39,7 +39,11 @@ final class MemoryKeyspace: KeyspaceWriter {
     ) throws(MVCCError) {
         for revision in self.records.keys.sorted() where revision >= start {
             guard let bytes = self.damaged.contains(revision) ? [] : self.records[revision] else { return }
-            guard try body(revision, bytes.span) else { return }
+            do throws(MVCCError) {
+                guard try body(revision, bytes.span) else { return }
+            } catch {
+                throw bytes.isEmpty ? MVCCError(.damaged, "\(revision)") : error
+            }
         }
     }
 
