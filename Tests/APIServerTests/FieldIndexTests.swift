@@ -1,5 +1,6 @@
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 
 /// Pods by their node: told without a look at the others.
@@ -33,7 +34,7 @@ import Testing
             let query = "?fieldSelector=spec.nodeName%3Dn1"
             // By now the index has seen the list of pods, and from here on nobody gets it.
             try await eventually { try await Self.names(server, "pods\(query)") == ["a", "c"] }
-            server.store.delay.withLock { $0 = ("/registry/pods/", .seconds(60)) }
+            server.store.heldPrefix.withLock { $0 = "/registry/pods/" }
             #expect(try await Self.names(server, "pods\(query)") == ["a", "c"])
             #expect(try await Self.names(server, "namespaces/default/pods\(query)&resourceVersion=0") == ["a"])
             #expect(try await Self.names(server, "pods\(query),metadata.name!=a") == ["c"])

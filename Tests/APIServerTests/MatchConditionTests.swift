@@ -3,6 +3,7 @@ import Core
 import Identity
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 

@@ -1,5 +1,6 @@
 import Store
 import Synchronization
+import TestSupport
 
 /// A store in memory: the contract of `KeyValueStore` in the simplest way that holds it.
 final class MemoryStore: KeyValueStore {
@@ -14,6 +15,8 @@ final class MemoryStore: KeyValueStore {
     let state = Mutex(State())
     /// Lists of keys with this prefix take this long.
     let delay = Mutex<(prefix: String, time: Duration)?>(nil)
+    /// Lists of keys with this prefix wait until it is taken away.
+    let heldPrefix = Mutex<String?>(nil)
     /// The next write of this key finds that somebody else has just written it.
     let contested = Mutex<String?>(nil)
     /// Whether pages end by their limit, and where their values are large.
@@ -40,6 +43,9 @@ final class MemoryStore: KeyValueStore {
     }
 
     func list(start: [UInt8], end: [UInt8], limit: Int, revision: Int64) async throws -> ListPage {
+        try await eventually("the list must be let go") {
+            self.heldPrefix.withLock { $0 }.map { !start.starts(with: $0.utf8) } ?? true
+        }
         if let delay = self.delay.withLock({ $0 }), start.starts(with: Array(delay.prefix.utf8)) {
             try await Task.sleep(for: delay.time)
         }

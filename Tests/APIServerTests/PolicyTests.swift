@@ -2,6 +2,7 @@ import APIServer
 import Core
 import Identity
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 

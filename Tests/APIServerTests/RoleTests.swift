@@ -1,5 +1,6 @@
 import APIServer
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 

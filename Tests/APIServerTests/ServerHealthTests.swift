@@ -2,6 +2,7 @@ import APIServer
 import Foundation
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 
@@ -109,7 +110,7 @@ struct ServerHealthTests {
 
     @Test func requestsHaveDeadlines() async throws {
         try await TestServer.run { server in
-            server.store.delay.withLock { $0 = ("/registry/configmaps/", .seconds(30)) }
+            server.store.heldPrefix.withLock { $0 = "/registry/configmaps/" }
             let late = try await server.send("GET", "/api/v1/configmaps?timeout=300ms")
             #expect(late.status == 504)
             let expected =
@@ -128,9 +129,9 @@ struct ServerHealthTests {
     /// Told to stop, the server says so, ends watches and answers what is in flight.
     @Test func nothingIsLostWhenTheServerStops() async throws {
         try await TestServer.runUntilStopped { configuration in
-            configuration.shutdownDelay = .milliseconds(500)
+            configuration.shutdownDelay = .seconds(5)
         } _: { server, stop in
-            server.store.delay.withLock { $0 = ("/registry/configmaps/", .milliseconds(1_000)) }
+            server.store.heldPrefix.withLock { $0 = "/registry/configmaps/" }
             try await withThrowingTaskGroup(of: Int.self) { group in
                 for path in ["/api/v1/namespaces?watch=true&resourceVersion=1", "/api/v1/configmaps"] {
                     group.addTask { try await server.send("GET", path).status }
@@ -145,7 +146,11 @@ struct ServerHealthTests {
                 // What comes while it still listens is answered as ever.
                 #expect(try await server.send("GET", "/api/v1/secrets").status == 200)
                 #expect(try await server.send("GET", "/livez").status == 200)
-                for try await status in group { #expect(status == 200) }
+                // The watch ends when the server stops listening; the list is still in flight then.
+                let watched = try await group.next()
+                server.store.heldPrefix.withLock { $0 = nil }
+                let listed = try await group.next()
+                #expect(watched == 200 && listed == 200)
             }
         }
     }

@@ -140,12 +140,3 @@ struct TestFailure: Error, CustomStringConvertible {
     var description: String
     init(_ description: String) { self.description = description }
 }
-
-/// Waits until a condition holds; what it waits for is announced by nothing else.
-func eventually(_ condition: () async throws -> Bool) async throws {
-    let deadline = ContinuousClock.now + .seconds(10)
-    while try await !condition() {
-        guard ContinuousClock.now < deadline else { throw TestFailure("it did not come to pass") }
-        try await Task.sleep(for: .milliseconds(20))
-    }
-}

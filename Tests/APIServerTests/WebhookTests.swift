@@ -3,6 +3,7 @@ import Core
 import Identity
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 
@@ -130,7 +131,7 @@ struct WebhookTests {
         let stranger = try CertificateAuthority(commonName: "stranger", now: SystemWallClock().now())
         try await WebhookServer.run(authority) { path, body in
             if path.hasPrefix("/wrong") { return .object(["apiVersion": "v1", "kind": "Pod"]) }
-            if path.hasPrefix("/slow") { try? await ContinuousClock().sleep(for: .seconds(5)) }
+            if path.hasPrefix("/slow") { try? await untilCancelled() }
             return Self.review(body, [("allowed", true)])
         } _: { url in
             for (path, trusted, expected) in [
@@ -139,10 +140,10 @@ struct WebhookTests {
                     "/slow", authority,
                     "failed to call webhook: Post \"\(url)/slow?timeout=1s\": context deadline exceeded"
                 ),
-                ("/any", stranger, "failed to call webhook: Post \"\(url)/any?timeout=1s\""),
+                ("/any", stranger, "failed to call webhook: Post \"\(url)/any?timeout=30s\""),
             ] {
                 try await TestServer.run { server in
-                    let more = #","timeoutSeconds":1"#
+                    let more = #","timeoutSeconds":\#(path == "/slow" ? 1 : 30)"#
                     let body = self.configuration("Validating", url + path, trusted, more)
                     try await self.install(server, "validatingwebhookconfigurations", body)
                     try await eventually {

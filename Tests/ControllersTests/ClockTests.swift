@@ -113,16 +113,16 @@ struct ClockTests {
                 Self.metadata(&$0.metadata)
                 $0.spec = template.spec
             }
-            try await plane.until("the pod must wait") {
+            try await eventually("the pod must wait") {
                 _ = try? await plane.client.create(pod)
                 return await status()?.conditions.contains { $0.reason == "Unschedulable" } ?? false
             }
             clock.set(forward: .seconds(seconds))
             let label = Array(#"{"metadata":{"labels":{"disk":"new"}}}"#.utf8)
             try await plane.client.patch(CoreV1.Node.self, name: "n0", patchType: .strategicMerge, bytes: label)
-            try await plane.until("the pod must run") { await status()?.phase == "Running" }
+            try await eventually("the pod must run") { await status()?.phase == "Running" }
             try await plane.client.create(deployment)
-            try await plane.until("the deployment must become available") {
+            try await eventually("the deployment must become available") {
                 let found = try await plane.client.get(AppsV1.Deployment.self, namespace: "default", name: "x")
                 return found.status.availableReplicas == 2
             }

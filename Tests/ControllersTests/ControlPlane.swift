@@ -8,6 +8,7 @@ import KubernetesClient
 import Logging
 import Scheduler
 import Store
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -70,7 +71,7 @@ struct ControlPlane: Sendable {
             let outcome: Result<Void, any Error>
             do {
                 let plane = ControlPlane(client: client)
-                try await plane.until("the server must make what every cluster has") {
+                try await eventually("the server must make what every cluster has") {
                     (try? await client.get(CoreV1.ServiceAccount.self, namespace: "default", name: "default")) != nil
                 }
                 outcome = .success(try await body(plane))
@@ -132,17 +133,4 @@ struct ControlPlane: Sendable {
         )
     }
 
-    /// Asks again and again until `condition` holds; an issue is recorded when it does not in 30 s.
-    func until(
-        _ what: Comment,
-        sourceLocation: SourceLocation = #_sourceLocation,
-        _ condition: () async throws -> Bool
-    ) async throws {
-        let deadline = ContinuousClock().now + .seconds(30)
-        while ContinuousClock().now < deadline {
-            if try await condition() { return }
-            try await Task.sleep(for: .milliseconds(10))
-        }
-        Issue.record(what, sourceLocation: sourceLocation)
-    }
 }

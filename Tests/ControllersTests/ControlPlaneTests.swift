@@ -2,6 +2,7 @@ import Controllers
 import Core
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -47,18 +48,18 @@ struct ControlPlaneTests {
         try await ControlPlane.run(nodes: 2) { plane in
             try await plane.client.create(Self.service)
             try await plane.client.create(Self.deployment())
-            try await plane.until("the deployment must become available") { try await Self.isDone(plane) }
+            try await eventually("the deployment must become available") { try await Self.isDone(plane) }
             let pods = try await Self.pods(plane)
             #expect(pods.count == 3)
             #expect(Set(pods.map(\.spec.nodeName)) == ["n0", "n1"])
-            try await plane.until("all pods must be served") {
+            try await eventually("all pods must be served") {
                 let options = ListOptions(labelSelector: "kubernetes.io/service-name=web")
                 let slices = try await plane.client.list(DiscoveryV1.EndpointSlice.self, namespace: "default", options)
                 let endpoints = try? await plane.client.get(CoreV1.Endpoints.self, namespace: "default", name: "web")
                 return slices.items.flatMap(\.endpoints).count { $0.conditions.ready == true } == 3
                     && endpoints?.subsets.first?.addresses.count == 3
             }
-            try await plane.until("events must tell of it") {
+            try await eventually("events must tell of it") {
                 let reasons = try await plane.client.list(CoreV1.Event.self, namespace: "default").items.map(\.reason)
                 return reasons.count { $0 == "Scheduled" } == 3 && reasons.count { $0 == "SuccessfulCreate" } == 3
                     && reasons.contains("ScalingReplicaSet")
@@ -73,7 +74,7 @@ struct ControlPlaneTests {
     @Test(.timeLimit(.minutes(2))) func rolloutReplacesPodsAndDeletionRemovesThem() async throws {
         try await ControlPlane.run { plane in
             try await plane.client.create(Self.deployment())
-            try await plane.until("the deployment must become available") { try await Self.isDone(plane) }
+            try await eventually("the deployment must become available") { try await Self.isDone(plane) }
             let patch = #"{"spec":{"template":{"spec":{"containers":[{"name":"c","image":"nginx:2"}]}}}}"#
             try await plane.client.patch(
                 AppsV1.Deployment.self,
@@ -82,11 +83,11 @@ struct ControlPlaneTests {
                 patchType: .strategicMerge,
                 bytes: Array(patch.utf8)
             )
-            try await plane.until("the rollout must end") { try await Self.isDone(plane) }
+            try await eventually("the rollout must end") { try await Self.isDone(plane) }
             let pods = try await Self.pods(plane).filter { $0.metadata.deletionTimestamp == nil }
             #expect(pods.count == 3 && pods.allSatisfy { $0.spec.containers[0].image == "nginx:2" })
             try await plane.client.delete(AppsV1.Deployment.self, namespace: "default", name: "web")
-            try await plane.until("all pods must go") { try await Self.pods(plane).isEmpty }
+            try await eventually("all pods must go") { try await Self.pods(plane).isEmpty }
             let sets = try await plane.client.list(AppsV1.ReplicaSet.self, namespace: "default")
             #expect(sets.items.isEmpty)
         }
@@ -104,14 +105,14 @@ struct ControlPlaneTests {
                 }
             )
             try await plane.client.create(Self.deployment())
-            try await plane.until("the deployment must become available") { try await Self.isDone(plane) }
+            try await eventually("the deployment must become available") { try await Self.isDone(plane) }
             let names = try await Self.pods(plane).map(\.metadata.name)
             for name in names {
                 let eviction = PolicyV1.Eviction {
                     $0.metadata.namespace = "default"
                     $0.metadata.name = name
                 }
-                try await plane.until("\(name) must be evicted") {
+                try await eventually("\(name) must be evicted") {
                     do {
                         _ = try await plane.client.create(
                             subresource: "eviction",
@@ -126,7 +127,7 @@ struct ControlPlaneTests {
                     }
                 }
             }
-            try await plane.until("others must have taken their places") {
+            try await eventually("others must have taken their places") {
                 let present = try await Self.pods(plane).map(\.metadata.name)
                 return present.count == 3 && Set(names).isDisjoint(with: present)
             }
@@ -138,16 +139,16 @@ struct ControlPlaneTests {
             try await plane.client.create(CoreV1.Namespace { $0.metadata.name = "team" })
             var deployment = Self.deployment()
             deployment.metadata.namespace = "team"
-            try await plane.until("the account must be made before pods can be") {
+            try await eventually("the account must be made before pods can be") {
                 (try? await plane.client.get(CoreV1.ServiceAccount.self, namespace: "team", name: "default")) != nil
             }
             try await plane.client.create(deployment)
-            try await plane.until("pods must run") {
+            try await eventually("pods must run") {
                 let pods = try await plane.client.list(CoreV1.Pod.self, namespace: "team")
                 return pods.items.count { $0.status.phase == "Running" } == 3
             }
             try await plane.client.delete(CoreV1.Namespace.self, name: "team")
-            try await plane.until("the namespace must go") {
+            try await eventually("the namespace must go") {
                 do {
                     _ = try await plane.client.get(CoreV1.Namespace.self, name: "team")
                     return false
@@ -175,20 +176,20 @@ struct ControlPlaneTests {
                     ]
                 }
             }
-            try await plane.until("the first must run") {
+            try await eventually("the first must run") {
                 _ = try? await plane.client.create(pod("first"))
                 let found = try? await plane.client.get(CoreV1.Pod.self, namespace: "default", name: "first")
                 return found?.status.phase == "Running"
             }
             try await plane.client.create(pod("second"))
-            try await plane.until("the second must say why it waits") {
+            try await eventually("the second must say why it waits") {
                 let second = try await plane.client.get(CoreV1.Pod.self, namespace: "default", name: "second")
                 let condition = second.status.conditions.first { $0.type == "PodScheduled" }
                 return condition?.status == "False" && condition?.reason == "Unschedulable"
                     && condition?.message.hasPrefix("0/1 nodes are available: 1 Insufficient cpu. preemption: ") == true
             }
             try await plane.client.delete(CoreV1.Pod.self, namespace: "default", name: "first")
-            try await plane.until("the second must run") {
+            try await eventually("the second must run") {
                 let second = try await plane.client.get(CoreV1.Pod.self, namespace: "default", name: "second")
                 return second.status.phase == "Running"
             }
@@ -215,7 +216,7 @@ struct ControlPlaneTests {
                     ]
                 }
             )
-            try await plane.until("the pod must go") {
+            try await eventually("the pod must go") {
                 try await Self.speak(for: "n0", plane.client)
                 return try await plane.client.list(CoreV1.Pod.self, namespace: "default").items.isEmpty
             }

@@ -1,5 +1,6 @@
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -16,7 +17,7 @@ struct CustomResourcePlaneTests {
             """
         let definition = try APIExtensionsV1.CustomResourceDefinition(json: Array(json.utf8))
         try await plane.client.create(definition)
-        try await plane.until("the kind must be served") {
+        try await eventually("the kind must be served") {
             let found = try await plane.client.get(
                 APIExtensionsV1.CustomResourceDefinition.self,
                 name: definition.metadata.name
@@ -83,7 +84,7 @@ struct CustomResourcePlaneTests {
             // First the dependents, then the owner.
             let options = DeleteOptions(propagation: .foreground)
             try await plane.client.delete(Self.widgets, namespace: "default", name: "a", options)
-            try await plane.until("what it owned must go, and it after that") {
+            try await eventually("what it owned must go, and it after that") {
                 let maps = try await plane.client.list(CoreV1.ConfigMap.self, namespace: "default").items
                 return try await self.names(plane, Self.widgets) == ["alone"]
                     && !maps.contains { $0.metadata.name == "c" }
@@ -92,12 +93,12 @@ struct CustomResourcePlaneTests {
             try await self.apply(plane, Self.widgets, "Widget", "e", owner: d)
             let orphaning = DeleteOptions(propagation: .orphan)
             try await plane.client.delete(Self.widgets, namespace: "default", name: "d", orphaning)
-            try await plane.until("only the owner must go") {
+            try await eventually("only the owner must go") {
                 try await self.names(plane, Self.widgets) == ["alone", "e"]
             }
             try await self.apply(plane, Self.widgets, "Widget", "f", owner: zone)
             try await plane.client.delete(Self.zones, namespace: nil, name: "z")
-            try await plane.until("what lives in namespaces must follow an owner that lives in none") {
+            try await eventually("what lives in namespaces must follow an owner that lives in none") {
                 try await self.names(plane, Self.widgets) == ["alone", "e"]
             }
         }
@@ -118,7 +119,7 @@ struct CustomResourcePlaneTests {
                 let quota = try await plane.client.get(CoreV1.ResourceQuota.self, namespace: "default", name: "q")
                 return quota.status.used["count/widgets.example.com"]?.string
             }
-            try await plane.until("what is there must be counted") { try await used() == "1" }
+            try await eventually("what is there must be counted") { try await used() == "1" }
             try await self.apply(plane, Self.widgets, "Widget", "b")
             #expect(try await used() == "2")
             do {
@@ -132,7 +133,7 @@ struct CustomResourcePlaneTests {
                 )
             }
             try await plane.client.delete(Self.widgets, namespace: "default", name: "a")
-            try await plane.until("what goes must be given back") { try await used() == "1" }
+            try await eventually("what goes must be given back") { try await used() == "1" }
         }
     }
 

@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Wire
 
 /// A container runtime with the busybox image, asked over CRI: Martlet's or containerd.
@@ -17,11 +18,9 @@ protocol CRIFixture: Sendable {
 extension CRIFixture {
     /// Returns when the runtime answers.
     func waitUntilServed() async throws {
-        for _ in 0..<400 {
-            if (try? await self.client.call(CRI.RuntimeService.version, CRI.VersionRequest())) != nil { return }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
+        try await eventually("the runtime must serve") {
+            (try? await self.client.call(CRI.RuntimeService.version, CRI.VersionRequest())) != nil
         }
-        throw RuntimeError(.unavailable, "the runtime does not serve")
     }
 
     func sandboxConfig(_ name: String, _ change: (inout CRI.PodSandboxConfig) -> Void = { _ in })
@@ -91,15 +90,13 @@ extension CRIFixture {
 
     /// Polls until the container has ended.
     func waitForExit(_ id: String) async throws -> CRI.ContainerStatus {
-        for _ in 0..<400 {
+        try await eventualValue("container \(id) must end") {
             let status = try await self.status(id)
-            if status.state == .containerExited { return status }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
+            return status.state == .containerExited ? status : nil
         }
-        throw RuntimeError(.deadlineExceeded, "container \(id) does not end")
     }
 
-    func exec(_ id: String, _ script: String, timeout: Int64 = 10) async throws -> (
+    func exec(_ id: String, _ script: String, timeout: Int64 = 60) async throws -> (
         output: String, error: String, code: Int32
     ) {
         let request = CRI.ExecSyncRequest {
@@ -141,9 +138,7 @@ extension CRIFixture {
 
     /// The messages of a log in alphabetical order, once there are that many: who writes them may be behind.
     func log(_ pod: String, _ container: String, lines: Int) async throws -> [String] {
-        for _ in 0..<200 where try self.log(pod, container).count < lines {
-            try await ContinuousClock().sleep(for: .milliseconds(10))
-        }
+        try await eventually { try self.log(pod, container).count >= lines }
         return try self.log(pod, container).sorted()
     }
 

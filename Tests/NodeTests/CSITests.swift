@@ -4,6 +4,7 @@ import KubernetesAPI
 import Linux
 import Runtime
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -51,9 +52,7 @@ import Wire
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await driver.run() }
                 group.addTask { await plugins.run() }
-                for _ in 0..<200 where driver.state.withLock({ $0.registered }) == nil {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { driver.state.withLock { $0.registered } != nil }
                 #expect(driver.state.withLock { $0.registered } == "")
                 #expect(announced.withLock { $0 } == ["\(TestCSIDriver.name) node-of-driver"])
                 try await KubeletFixture.run(runtime, cluster, csi: csi) { kubelet in
@@ -103,7 +102,7 @@ import Wire
     @Test func podsShareAVolumeAndItGoesWithTheLastOne() async throws {
         try await Self.run { runtime, kubelet, driver, _ in
             try Files.write(Array("old\n".utf8), to: "\(driver.directory)/v1/file")
-            let script = "cat /data/file; id -G; stat -c %g%A /data/file; echo $0 >> /data/log; sleep 60"
+            let script = "cat /data/file; id -G; stat -c %g%A /data/file; echo $0 >> /data/log; sleep 600"
             var pods: [CoreV1.Pod] = []
             for name in ["a", "b"] {
                 let pod = kubelet.pod(name, script) {
@@ -114,9 +113,8 @@ import Wire
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 pods.append(pod)
             }
-            for _ in 0..<200 where (try? Files.read("\(driver.directory)/v1/log"))?.count ?? 0 < 16 {
-                try await ContinuousClock().sleep(for: .milliseconds(25))
-            }
+            try await eventually { (try? Files.read("\(driver.directory)/v1/log"))?.count ?? 0 >= 16 }
+            try await eventually { try await kubelet.log(pods[0]).count(where: \.isNewline) >= 3 }
             let log = try await kubelet.log(pods[0])
             #expect(log.hasPrefix("old\n"))
             #expect(log.contains("2000-rw-rw-r--"))
@@ -137,7 +135,7 @@ import Wire
 
     @Test func theNextKubeletTakesAVolumeDown() async throws {
         try await Self.run { runtime, kubelet, driver, cluster in
-            let pod = kubelet.pod("a", "sleep 60") { Self.mount(&$0) }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
             let count = driver.calls.count
@@ -145,9 +143,7 @@ import Wire
                 var known = pod
                 known.status = cluster.state.withLock { $0.statuses[pod.metadata.uid] } ?? CoreV1.PodStatus()
                 next.pods.update(known)
-                for _ in 0..<200 where next.pods.pod(uid: pod.metadata.uid)?.status.phase != "Running" {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { next.pods.pod(uid: pod.metadata.uid)?.status.phase == "Running" }
                 // What is mounted is not asked for again.
                 #expect(driver.calls.count == count)
                 try await next.delete(known)
@@ -159,17 +155,14 @@ import Wire
     @Test func aVolumeMayBeMadeForThePodAlone() async throws {
         try await Self.run { _, kubelet, driver, cluster in
             try Files.write(Array("made\n".utf8), to: "\(driver.directory)/ephemeral/file")
-            let pod = kubelet.pod("a", "cat /data/file; sleep 60") {
+            let pod = kubelet.pod("a", "cat /data/file; sleep 600") {
                 Self.mount(&$0)
                 $0.spec.volumes[0].volumeSource.persistentVolumeClaim = nil
                 $0.spec.volumes[0].volumeSource.csi = CoreV1.CSIVolumeSource { $0.driver = TestCSIDriver.name }
             }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-            for _ in 0..<200 where try await kubelet.log(pod) != "made\n" {
-                try await ContinuousClock().sleep(for: .milliseconds(25))
-            }
-            #expect(try await kubelet.log(pod) == "made\n")
+            try await eventually { try await kubelet.log(pod) == "made\n" }
             #expect(driver.calls.count == 1 && driver.calls[0].hasPrefix("publish csi-"))
             #expect(driver.state.withLock { $0.attributes }["csi.storage.k8s.io/ephemeral"] == "true")
             try await kubelet.delete(pod)
@@ -180,7 +173,7 @@ import Wire
     @Test func aBlockVolumeIsADevice() async throws {
         try await Self.run { _, kubelet, driver, cluster in
             cluster.state.withLock { $0.volumes["claim"] = Self.volume { $0.spec.volumeMode = "Block" } }
-            let pod = kubelet.pod("a", "head -c 5 /dev/block | wc -c; sleep 60") {
+            let pod = kubelet.pod("a", "head -c 5 /dev/block | wc -c; sleep 600") {
                 Self.mount(&$0)
                 $0.spec.containers[0].volumeMounts = []
                 $0.spec.containers[0].volumeDevices = [
@@ -192,10 +185,7 @@ import Wire
             }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-            for _ in 0..<200 where try await kubelet.log(pod) != "5\n" {
-                try await ContinuousClock().sleep(for: .milliseconds(25))
-            }
-            #expect(try await kubelet.log(pod) == "5\n")
+            try await eventually { try await kubelet.log(pod) == "5\n" }
             try await kubelet.delete(pod)
             #expect(driver.calls == ["stage v1", "publish v1", "unpublish v1", "unstage v1"])
         }
@@ -207,27 +197,20 @@ import Wire
                 state.drivers[TestCSIDriver.name]?.spec.attachRequired = true
                 state.volumes["other"] = Self.volume { $0.spec.persistentVolumeSource.csi?.driver = "nobody" }
             }
-            let stray = kubelet.pod("stray", "sleep 60") {
+            let stray = kubelet.pod("stray", "sleep 600") {
                 Self.mount(&$0)
                 $0.spec.volumes[0].volumeSource.persistentVolumeClaim?.claimName = "other"
             }
-            let pod = kubelet.pod("a", "sleep 60") { Self.mount(&$0) }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
             kubelet.pods.update(stray)
             kubelet.pods.update(pod)
-            func isSaid(_ text: String) async throws -> Bool {
-                for _ in 0..<200 {
-                    if cluster.state.withLock({ $0.events.contains { $0.hasSuffix(text) } }) { return true }
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
-                return false
+            for text in [
+                "MountVolume.SetUp failed for volume \"pv\" : "
+                    + "driver name nobody not found in the list of registered CSI drivers",
+                "of volume v1 does not exist yet",
+            ] {
+                try await eventually(text) { cluster.state.withLock { $0.events.contains { $0.hasSuffix(text) } } }
             }
-            #expect(
-                try await isSaid(
-                    "MountVolume.SetUp failed for volume \"pv\" : "
-                        + "driver name nobody not found in the list of registered CSI drivers"
-                )
-            )
-            #expect(try await isSaid("of volume v1 does not exist yet"))
             let name = try #require(CSIVolume(Self.volume(), isReadOnly: false)).attachment(node: "node-1")
             cluster.state.withLock { state in
                 state.attachments[name] = StorageV1.VolumeAttachment { $0.status.attached = true }
@@ -252,7 +235,7 @@ import Wire
                     }
                 }
             }
-            let pod = kubelet.pod("a", "sleep 60") { Self.mount(&$0) }
+            let pod = kubelet.pod("a", "sleep 600") { Self.mount(&$0) }
             kubelet.pods.update(pod)
             _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
             let expander = VolumeExpander(

@@ -3,6 +3,7 @@ import Glibc
 import KubernetesAPI
 import Linux
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -71,10 +72,7 @@ import Wire
                 #expect(try Self.differences(expected, group) == [])
                 // The pod would fill the machine with processes: it fills its group.
                 let directory = try #require(Self.layout?.directory(group.path(.cgroupfs), controller: "pids"))
-                for _ in 0..<400 where !Self.hasRefusedProcesses(directory) {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
-                #expect(Self.hasRefusedProcesses(directory))
+                try await eventually { Self.hasRefusedProcesses(directory) }
                 #expect(Files.line("\(directory)/pids.current").flatMap { Int($0) } ?? .max <= 20)
                 try await kubelet.delete(pod)
                 #expect(!Self.isThere(group))
@@ -91,10 +89,7 @@ import Wire
                 let group = CgroupName.pod(pod, kubelet.configuration)
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Succeeded" }
-                for _ in 0..<200 where Self.isThere(group) {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
-                #expect(!Self.isThere(group))
+                try await eventually { !Self.isThere(group) }
                 #expect(Self.isThere(CgroupName.pods(kubelet.configuration)))
                 try await kubelet.delete(pod)
             }
@@ -113,9 +108,7 @@ import Wire
         // It gets there by itself, and sleeps.
         let script = "echo $$ >\(directory)/container/cgroup.procs; exec sleep 600"
         let process = try Child(path: "/bin/sh", arguments: ["-c", script]).start()
-        for _ in 0..<200 where Files.line("\(directory)/container/cgroup.procs")?.isEmpty ?? true {
-            try await ContinuousClock().sleep(for: .milliseconds(10))
-        }
+        try await eventually { Files.line("\(directory)/container/cgroup.procs")?.isEmpty == false }
         try await writer.remove(group)
         #expect(!Self.isThere(group))
         #expect(try Child.wait(pid: process) == 128 + SIGKILL)

@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Transport
 import Wire
 
@@ -30,7 +31,7 @@ struct ContainerdFixture: CRIFixture {
         let fixture = try ContainerdFixture(runtimeType: runtimeType)
         do {
             try await fixture.waitUntilServed()
-            try fixture.importImages()
+            try await fixture.importImages()
             try await body(fixture)
         } catch {
             try await fixture.remove()
@@ -82,7 +83,7 @@ struct ContainerdFixture: CRIFixture {
     }
 
     /// Imports what containers run, and the image that containerd keeps a sandbox alive with.
-    private func importImages() throws {
+    private func importImages() async throws {
         // The image's command follows as arguments, which a script does not mind.
         for (name, entrypoint) in [("busybox", nil), ("pause", ["/bin/sh", "-c", "sleep 1000000"])] {
             let scratch = "\(self.scratch)/\(name)"
@@ -91,6 +92,10 @@ struct ContainerdFixture: CRIFixture {
             let archive = scratch + "/image.tar"
             try BusyboxImage.run("/bin/tar", ["-C", image.layout, "-cf", archive, "."])
             try BusyboxImage.run("/usr/bin/ctr", ["-a", self.address, "-n", "k8s.io", "images", "import", archive])
+            let request = CRI.ImageStatusRequest { $0.image = CRI.ImageSpec { $0.image = "\(name):test" } }
+            try await eventually("the CRI plugin must hear of the image") {
+                try await !self.client.call(CRI.ImageService.imageStatus, request).image.id.isEmpty
+            }
         }
     }
 

@@ -3,6 +3,7 @@ import Linux
 import RPC
 import Runtime
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -23,8 +24,10 @@ struct ContainerdTests {
             try await containerd.withPod("pod", [Self.script, "exit 7"]) { _, ids in
                 let failed = try await containerd.waitForExit(ids[1])
                 #expect(failed.exitCode == 7)
-                let programs = try HostTraces.shims(of: containerd.address).map(Self.program)
-                #expect(programs == ["containerd-shim-martlet-v1"], "one shim serves all containers of a pod")
+                // For a moment a second one clears up after the container that has ended.
+                try await eventually("one shim serves all containers of a pod") {
+                    try HostTraces.shims(of: containerd.address).map(Self.program) == ["containerd-shim-martlet-v1"]
+                }
                 let run = try await containerd.exec(ids[0], "echo $0 $$ >&2; echo hello; exit 5")
                 #expect(run.output == "hello\n")
                 #expect(run.error.hasPrefix("/bin/sh "))
@@ -35,7 +38,7 @@ struct ContainerdTests {
                 let stopped = try await containerd.status(ids[0])
                 #expect(stopped.exitCode == 3)
             }
-            #expect(try HostTraces.shims(of: containerd.address).isEmpty)
+            try await eventually { try HostTraces.shims(of: containerd.address).isEmpty }
         }
     }
 
@@ -44,10 +47,11 @@ struct ContainerdTests {
         try await ContainerdFixture.run(runtimeType: runtimeType) { containerd in
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(containerd, cluster) { kubelet in
-                let pod = kubelet.pod("web", "echo hello; trap 'exit 0' TERM; sleep 60 & wait") {
+                let pod = kubelet.pod("web", "echo hello; trap 'exit 0' TERM; sleep 600 & wait") {
                     $0.spec.containers[0].readinessProbe = CoreV1.Probe {
                         $0.handler.exec = CoreV1.ExecAction { $0.command = ["/bin/cat", "/etc/hosts"] }
                         $0.periodSeconds = 1
+                        $0.timeoutSeconds = 60
                     }
                 }
                 kubelet.pods.update(pod)
@@ -55,7 +59,7 @@ struct ContainerdTests {
                 #expect(status.phase == "Running")
                 #expect(status.podIP.hasPrefix("10."))
                 #expect(status.containerStatuses.first?.containerID.hasPrefix("containerd://") == true)
-                #expect(try await kubelet.log(pod) == "hello\n")
+                try await eventually { try await kubelet.log(pod) == "hello\n" }
                 try await kubelet.delete(pod)
                 #expect(cluster.state.withLock { $0.statuses[pod.metadata.uid]?.phase } == "Succeeded")
                 #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
@@ -70,8 +74,9 @@ struct ContainerdTests {
                 let failed = try await runtime.waitForExit(ids[1])
                 #expect(failed.exitCode == 7)
                 // Its runc may still be clearing up after the container that has ended.
-                let programs = try HostTraces.shims(of: runtime.address).map(Self.program).filter { $0 != "runc" }
-                #expect(programs == ["containerd-shim-runc-v2"], "one shim serves all containers of a pod")
+                try await eventually("one shim serves all containers of a pod") {
+                    try HostTraces.shims(of: runtime.address).map(Self.program) == ["containerd-shim-runc-v2"]
+                }
                 let run = try await runtime.exec(ids[0], "echo hello; exit 5")
                 #expect(run.output == "hello\n")
                 #expect(run.code == 5)
@@ -87,20 +92,18 @@ struct ContainerdTests {
                 let pod = runtime.sandboxConfig("pod")
                 try await runtime.removeContainer(try await runtime.createContainer(sandbox, pod, unused))
             }
-            #expect(try await Self.isLeftClean(runtime))
+            try await Self.waitUntilClean(runtime)
         }
     }
 
-    /// Whether all traces of a runtime's pods go: the foreign shim and its logs end a moment after what they serve.
-    private static func isLeftClean(_ runtime: RuntimeFixture) async throws -> Bool {
-        for _ in 0..<200 {
+    /// The foreign shim and its logs end a moment after what they serve.
+    private static func waitUntilClean(_ runtime: RuntimeFixture) async throws {
+        try await eventually("all traces of the pods must go") {
             let logs = try Files.names(in: "/proc").filter {
                 let words = Files.line("/proc/\($0)/cmdline") ?? ""
                 return words.contains("-log-path") && words.contains(runtime.scratch)
             }
-            if logs.isEmpty, try HostTraces(runtime).isClean { return true }
-            try await ContinuousClock().sleep(for: .milliseconds(10))
+            return try logs.isEmpty && HostTraces(runtime).isClean
         }
-        return false
     }
 }

@@ -1,5 +1,6 @@
 import KubernetesAPI
 import Linux
+import TestSupport
 import Testing
 import Wire
 
@@ -12,7 +13,7 @@ import Wire
             try await runtime.importBusybox()
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
                 let done = kubelet.pod("done", "echo done") { $0.spec.restartPolicy = "Never" }
-                let evicted = kubelet.pod("evicted", "trap 'exit 0' TERM; sleep 60 & wait")
+                let evicted = kubelet.pod("evicted", "trap 'exit 0' TERM; sleep 600 & wait")
                 for pod in [done, evicted] { kubelet.pods.update(pod) }
                 _ = try await kubelet.wait(for: evicted) { $0.phase == "Running" }
                 let end = PodEnd(reason: PodEnd.evicted, message: "", grace: .seconds(1), isDisruption: true)
@@ -23,13 +24,11 @@ import Wire
                 let collector = ContainerCollector(context: kubelet.context, pods: kubelet.pods)
                 /// The pods that the runtime still has, once there are so few; their sandboxes may be about to stop.
                 func left(_ count: Int, isShort: Bool) async throws -> [String] {
-                    for _ in 0..<400 {
+                    try await eventualValue("at most \(count) must be left") {
                         await collector.collect(isShort: isShort)
                         let sandboxes = try await kubelet.context.cri.listPodSandboxes()
-                        if sandboxes.count <= count { return sandboxes.map(\.metadata.name) }
-                        try await ContinuousClock().sleep(for: .milliseconds(25))
+                        return sandboxes.count <= count ? sandboxes.map(\.metadata.name) : nil
                     }
-                    return ["more than \(count)"]
                 }
                 #expect(try await left(1, isShort: false) == ["done"])
                 #expect(try Files.names(in: runtime.scratch + "/logs") == ["default_done_uid-done"])

@@ -2,6 +2,7 @@ import Core
 import KubernetesAPI
 import Linux
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -24,7 +25,7 @@ import Wire
             try await runtime.importBusybox()
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                let pod = kubelet.pod("greedy", "dd if=/dev/zero of=/scratch/f bs=1M count=3; echo full; sleep 60") {
+                let pod = kubelet.pod("greedy", "dd if=/dev/zero of=/scratch/f bs=1M count=3; echo full; sleep 600") {
                     $0.spec.volumes = [
                         CoreV1.Volume {
                             $0.name = "scratch"
@@ -42,9 +43,7 @@ import Wire
                 }
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                for _ in 0..<400 where try await !kubelet.log(pod).contains("full") {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { try await kubelet.log(pod).contains("full") }
                 let manager = Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
@@ -60,16 +59,14 @@ import Wire
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("filler", "dd if=/dev/zero of=/f bs=1M count=3; echo full; sleep 60") {
+                let pod = kubelet.pod("filler", "dd if=/dev/zero of=/f bs=1M count=3; echo full; sleep 600") {
                     $0.spec.containers[0].resources.limits = [
                         "ephemeral-storage": Resource.Quantity { $0.string = "2Mi" }
                     ]
                 }
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                for _ in 0..<400 where try await !kubelet.log(pod).contains("full") {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { try await kubelet.log(pod).contains("full") }
                 let manager = Self.manager(kubelet)
                 var state = manager.begin()
                 await manager.look(&state)
@@ -97,16 +94,15 @@ import Wire
                 kubelet in
                 // A pipe that nobody reads keeps the writer and its buffer.
                 let greedy = kubelet.pod("greedy", "mkfifo /f; exec 3<>/f; dd if=/dev/zero of=/f bs=40M count=1")
-                let modest = kubelet.pod("modest", "sleep 60")
+                let modest = kubelet.pod("modest", "sleep 600")
                 for pod in [greedy, modest] {
                     kubelet.pods.update(pod)
                     _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 }
                 let reader = PodUsageReader(context: kubelet.context)
-                for _ in 0..<400 {
+                try await eventually {
                     let usage = await reader.read([], withFiles: false)
-                    if usage[greedy.metadata.uid].map({ $0.memoryBytes > 30 << 20 }) ?? false { break }
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
+                    return usage[greedy.metadata.uid].map { $0.memoryBytes > 30 << 20 } ?? false
                 }
                 let manager = Self.manager(kubelet)
                 var state = manager.begin()
@@ -119,7 +115,7 @@ import Wire
                 #expect(status.conditions.contains { $0.type == "DisruptionTarget" && $0.status == "True" })
                 #expect(kubelet.pods.pod(uid: modest.metadata.uid)?.status.phase == "Running")
 
-                let late = kubelet.pod("late", "sleep 60")
+                let late = kubelet.pod("late", "sleep 600")
                 kubelet.pods.update(late)
                 let refused = try await kubelet.wait(for: late) { $0.phase == "Failed" }
                 #expect(refused.message == "Pod was rejected: The node had condition: [MemoryPressure]. ")

@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -68,10 +69,9 @@ import Wire
             let before = try await runtime.exec(id, "ip -4 -o addr show eth0").output.split(separator: " ")
             let link = try #require(try HostTraces(runtime).links.first)
             try BusyboxImage.run("/sbin/ip", ["link", "delete", link])
-            var after: [Substring] = []
-            for _ in 0..<400 where after.isEmpty {
-                try await ContinuousClock().sleep(for: .milliseconds(50))
-                after = try await runtime.exec(id, "ip -4 -o addr show eth0 2>/dev/null").output.split(separator: " ")
+            let after = try await eventualValue("the pod must get a link") {
+                let shown = try await runtime.exec(id, "ip -4 -o addr show eth0 2>/dev/null").output
+                return shown.isEmpty ? nil : shown.split(separator: " ")
             }
             #expect(after.dropFirst(3).first == before.dropFirst(3).first, "it has its address again")
             #expect(try HostTraces(runtime).links.count == 1)

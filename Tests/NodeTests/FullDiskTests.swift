@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import TestSupport
 import Testing
 import Wire
 
@@ -70,15 +71,6 @@ private struct SmallDisk {
         try outcome.get()
     }
 
-    /// Waits until a condition holds, for those who end a moment after they were told to.
-    private func eventually(_ condition: () throws -> Bool) async throws -> Bool {
-        for _ in 0..<400 {
-            if try condition() { return true }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
-        }
-        return false
-    }
-
     /// Calls with room for no file, for one, and so on, so that each step fails once, until it succeeds.
     private func failAtEachStep<Result>(
         _ runtime: RuntimeFixture,
@@ -98,11 +90,9 @@ private struct SmallDisk {
                 try disk.allow(inodes: inodes + 10_000)
                 return result
             } catch {
-                let isClean = try await self.eventually {
+                try await eventually("with room for \(spare): \(error), which leaves \((try? left()) ?? [])") {
                     try left().isEmpty && (try disk.inodes) == inodes
                 }
-                let rest = try left()
-                #expect(isClean, "with room for \(spare): \(error), which leaves \(rest)")
             }
         }
         throw RuntimeError(.internal, "a call never succeeds")
@@ -138,7 +128,7 @@ private struct SmallDisk {
             #expect(records.containers[container]?.state == .created)
             try disk.makeRoom()
             let path = RuntimePaths(runtime.configuration).containerRecord(container)
-            #expect(try await self.eventually { Files.line(path)?.contains(#""exitCode":7"#) == true })
+            try await eventually { Files.line(path)?.contains(#""exitCode":7"#) == true }
             try await runtime.removeSandbox(sandbox)
         }
     }
@@ -154,11 +144,11 @@ private struct SmallDisk {
             try disk.makeRoom(bytes: 4096)
             try await runtime.startContainer(container)
             let log = "\(runtime.scratch)/logs/pod/c.log"
-            #expect(try await self.eventually { try Files.read(log).count > 4000 })
+            try await eventually { try Files.read(log).count > 4000 }
             // It goes on writing into nothing, for which its shim has to read.
             #expect(try await runtime.exec(container, "sleep 0.1; echo alive").output == "alive\n")
             try disk.makeRoom()
-            #expect(try await self.eventually { try Files.read(log).count > 5000 })
+            try await eventually { try Files.read(log).count > 5000 }
             _ = try await runtime.exec(container, "touch /tmp/end")
             #expect(try await runtime.waitForExit(container).exitCode == 0)
             #expect(Set(try runtime.log("pod", "c")) == ["stdout F " + line])

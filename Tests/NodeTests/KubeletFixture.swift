@@ -3,6 +3,7 @@ import KubernetesAPI
 import Linux
 import Runtime
 import Synchronization
+import TestSupport
 import Wire
 
 @testable import Kubelet
@@ -204,13 +205,11 @@ struct KubeletFixture {
         for pod: CoreV1.Pod,
         _ isWanted: (CoreV1.PodStatus) -> Bool
     ) async throws -> CoreV1.PodStatus {
-        for _ in 0..<600 {
+        var events: [String] { self.cluster.state.withLock { $0.events } }
+        return try await eventualValue("pod \(pod.metadata.name) must become as wanted; events: \(events)") {
             let status = self.cluster.state.withLock { $0.statuses[pod.metadata.uid] }
-            if let status, isWanted(status) { return status }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
+            return status.flatMap { isWanted($0) ? $0 : nil }
         }
-        let events = self.cluster.state.withLock { $0.events }
-        throw OperationError("pod \(pod.metadata.name) does not become as wanted; events: \(events)")
     }
 
     /// Asks for the pod's deletion and suspends until nothing of it is left.
@@ -223,9 +222,7 @@ struct KubeletFixture {
     }
 
     func waitUntilForgotten(_ pod: CoreV1.Pod) async throws {
-        for _ in 0..<600 where self.pods.knows(uid: pod.metadata.uid) {
-            try await ContinuousClock().sleep(for: .milliseconds(25))
-        }
+        try await eventually { !self.pods.knows(uid: pod.metadata.uid) }
     }
 
     func log(_ pod: CoreV1.Pod, restart: Int32 = 0) async throws -> String {

@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import TestSupport
 import Testing
 import Wire
 
@@ -21,14 +22,6 @@ struct KubeletKillTests {
           - {name: c, image: "busybox:test", command: [sh, -c, "sleep 1000"], volumeMounts: *mounts}
         """
 
-    private static func wait(_ what: String, _ isSo: () async throws -> Bool) async throws {
-        for _ in 0..<800 {
-            if try await isSo() { return }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
-        }
-        Issue.record("not within 20 s: \(what)")
-    }
-
     @Test(arguments: [30, 130, 230, 340, 450])
     func thePodIsThereOnceWhereverTheKubeletWasKilled(_ milliseconds: Int) async throws {
         try await RuntimeFixture.run { runtime in
@@ -41,7 +34,7 @@ struct KubeletKillTests {
             try kubelet.kill()
 
             kubelet = try MartletProcess.kubelet(runtime, manifests: manifests)
-            try await Self.wait("the container runs") { try await runtime.running().count == 1 }
+            try await eventually("the container runs") { try await runtime.running().count == 1 }
             let running = try await runtime.running()
             #expect(try await runtime.sandboxes().filter { $0.state == .sandboxReady }.count == 1)
             // Its end, too, is gone through by two kubelets.
@@ -52,9 +45,9 @@ struct KubeletKillTests {
             try kubelet.kill()
 
             kubelet = try MartletProcess.kubelet(runtime, manifests: manifests)
-            try await Self.wait("the pod is gone") { try await runtime.sandboxes().isEmpty }
+            try await eventually("the pod is gone") { try await runtime.sandboxes().isEmpty }
             let pods = runtime.scratch + "/kubelet/pods"
-            try await Self.wait("its volumes are gone") { try Files.names(in: pods).isEmpty }
+            try await eventually("its volumes are gone") { try Files.names(in: pods).isEmpty }
             #expect(running.count == 1)
             try kubelet.kill()
             let mounts = try LinuxSystemCalls().mountTable().entries(below: runtime.scratch).map(\.target)

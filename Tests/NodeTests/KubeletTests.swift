@@ -2,6 +2,7 @@ import Core
 import KubernetesAPI
 import Linux
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -17,7 +18,7 @@ import Wire
             var pod = CoreV1.Pod()
             var first = CoreV1.PodStatus()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                pod = kubelet.pod("web", "echo hello $POD; cat /etc/hosts; trap 'exit 0' TERM; sleep 60 & wait") {
+                pod = kubelet.pod("web", "echo hello $POD; cat /etc/hosts; trap 'exit 0' TERM; sleep 600 & wait") {
                     $0.spec.containers[0].env = [
                         CoreV1.EnvVar {
                             $0.name = "POD"
@@ -29,21 +30,24 @@ import Wire
                     $0.spec.containers[0].readinessProbe = CoreV1.Probe {
                         $0.handler.exec = CoreV1.ExecAction { $0.command = ["/bin/cat", "/etc/hosts"] }
                         $0.periodSeconds = 1
+                        $0.timeoutSeconds = 60
                     }
                 }
                 kubelet.pods.update(pod)
                 first = try await kubelet.wait(for: pod) { $0.containerStatuses.first?.ready == true }
                 #expect(first.phase == "Running")
                 #expect(first.podIP.hasPrefix("10."))
-                let log = try await kubelet.log(pod)
-                #expect(log.hasPrefix("hello web\n"))
-                #expect(log.contains("\(first.podIP)\tweb"))
+                try await eventually { try await kubelet.log(pod).contains("\(first.podIP)\tweb") }
+                #expect(try await kubelet.log(pod).hasPrefix("hello web\n"))
             }
             // Another kubelet takes the pod over as it is.
             pod.status = first
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 kubelet.pods.update(pod)
-                try await ContinuousClock().sleep(for: .seconds(1))
+                let metrics = KubeletMetrics(context: kubelet.context, provider: kubelet.provider, pods: kubelet.pods)
+                try await eventually("it must probe the container") {
+                    await metrics.text(["probes"])?.contains(#"result="successful""#) == true
+                }
                 let status = kubelet.pods.pod(uid: pod.metadata.uid)?.status
                 #expect(status?.containerStatuses.first?.containerID == first.containerStatuses.first?.containerID)
                 #expect(status?.containerStatuses.first?.restartCount == 0)
@@ -109,9 +113,8 @@ import Wire
                     $0.spec.initContainers[0].volumeMounts = mounts
                 }
                 kubelet.pods.update(pod)
-                try await ContinuousClock().sleep(for: .milliseconds(300))
                 let missing = "FailedMount: MountVolume.SetUp failed for volume \"c\" : configmap \"cm\" not found"
-                #expect(cluster.state.withLock { $0.events }.contains(missing))
+                try await eventually { cluster.state.withLock { $0.events }.contains(missing) }
                 cluster.state.withLock { $0.configMaps["cm"] = CoreV1.ConfigMap { $0.data = ["key": "value\n"] } }
                 kubelet.pods.referencesChanged(uids: [pod.metadata.uid])
                 _ = try await kubelet.wait(for: pod) { $0.containerStatuses.first?.state.running != nil }
@@ -134,15 +137,11 @@ import Wire
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
                 let directory = PodPaths(kubelet.configuration, pod.metadata).logs + "/c"
-                for _ in 0..<400 where (try? Files.read(directory + "/0.log"))?.count ?? 0 <= 4096 {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { (try? Files.read(directory + "/0.log"))?.count ?? 0 > 4096 }
                 await LogRotator(context: kubelet.context).rotateAll()
                 #expect(try Files.names(in: directory).count == 2)
                 // The container goes on in a new file.
-                for _ in 0..<400 where (try? Files.read(directory + "/0.log"))?.isEmpty ?? true {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { (try? Files.read(directory + "/0.log"))?.isEmpty == false }
                 #expect(try await kubelet.log(pod).hasPrefix("some words"))
                 try await kubelet.delete(pod)
             }
@@ -154,15 +153,12 @@ import Wire
             try await runtime.importBusybox()
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                let pod = kubelet.pod("classy", "trap 'exit 0' TERM; sleep 60 & wait") {
+                let pod = kubelet.pod("classy", "trap 'exit 0' TERM; sleep 600 & wait") {
                     $0.spec.runtimeClassName = "own"
                 }
                 kubelet.pods.update(pod)
                 let missing = "Failed to create pod sandbox: runtimeclass.node.k8s.io \"own\" not found"
-                for _ in 0..<200 where !cluster.state.withLock({ $0.events.contains { $0.hasSuffix(missing) } }) {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
-                #expect(cluster.state.withLock { $0.events }.contains { $0.hasSuffix(missing) })
+                try await eventually { cluster.state.withLock { $0.events.contains { $0.hasSuffix(missing) } } }
                 cluster.state.withLock { state in
                     state.runtimeClasses["own"] = NodeV1.RuntimeClass { $0.handler = "martlet" }
                 }
@@ -179,7 +175,7 @@ import Wire
             try await runtime.importBusybox()
             let cluster = KubeletFixture.Cluster()
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                let pod = kubelet.pod("orphan", "trap 'exit 0' TERM; sleep 60 & wait")
+                let pod = kubelet.pod("orphan", "trap 'exit 0' TERM; sleep 600 & wait")
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
             }
@@ -188,9 +184,7 @@ import Wire
             for name in ["default_gone_uid-gone", "audit"] { try Files.makeDirectories("\(logs)/\(name)") }
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 await OrphanCleaner(tools: kubelet.tools, pods: kubelet.pods).clean()
-                for _ in 0..<400 where kubelet.pods.knows(uid: "uid-orphan") {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { !kubelet.pods.knows(uid: "uid-orphan") }
                 #expect(try await kubelet.context.cri.listPodSandboxes().isEmpty)
                 #expect(try Files.names(in: runtime.scratch + "/kubelet/pods").isEmpty)
                 #expect(try Files.names(in: logs) == ["audit"])

@@ -1,5 +1,6 @@
 import RPC
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -24,16 +25,15 @@ import Wire
             func number(_ name: String) -> UInt64 {
                 metrics.metrics.first { $0.name == name && $0.labelValues.last == "eth0" }?.value.value ?? 0
             }
-            for _ in 0..<100 where number("container_network_receive_packets_total") < 2 {
+            try await eventually("two pings must be counted") {
                 let answer = try await runtime.client.call(
                     CRI.RuntimeService.listPodSandboxMetrics,
                     CRI.ListPodSandboxMetricsRequest()
                 )
                 metrics = try #require(answer.podMetrics.first { $0.podSandboxId == sandbox })
-                try await ContinuousClock().sleep(for: .milliseconds(50))
+                return number("container_network_receive_packets_total") >= 2
+                    && number("container_network_transmit_bytes_total") >= 2 * 84
             }
-            #expect(number("container_network_receive_packets_total") >= 2)
-            #expect(number("container_network_transmit_bytes_total") >= 2 * 84)
             let container = try #require(metrics.containerMetrics.first)
             #expect(container.containerId == id)
             let memory = container.metrics.first { $0.name == "container_memory_working_set_bytes" }

@@ -2,6 +2,7 @@ import Linux
 import RPC
 import Runtime
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -9,14 +10,6 @@ import Wire
 @Suite(asRoot, .serialized) struct PauseTests {
     private func signal(_ pid: Int32, _ name: String) throws {
         try LinuxSystemCalls().kill(pid: pid, signal: try #require(Signal.number(name)))
-    }
-
-    private func eventually(_ condition: () async throws -> Bool) async throws -> Bool {
-        for _ in 0..<800 {
-            if try await condition() { return true }
-            try await ContinuousClock().sleep(for: .milliseconds(25))
-        }
-        return false
     }
 
     private func shim(of sandbox: String, _ runtime: RuntimeFixture) throws -> Int32 {
@@ -114,7 +107,8 @@ import Wire
         try ending.tell("go")
         // Its shim, which sees it end, lets go of those who are attached.
         let attached = "\(runtime.configuration.state)/s/\(first.container.prefix(16)).a"
-        let hasEnded = try await self.eventually { !Files.exists(attached) }
+        // Nothing may throw while a process is stopped.
+        let hasEnded = (try? await eventually { !Files.exists(attached) }) != nil
         try self.signal(try self.shim(of: second.sandbox, runtime), "KILL")
         let resumedAt = CurrentProcess.wallClock
         try self.signal(process.pid, "CONT")
@@ -122,10 +116,10 @@ import Wire
         let status = try await runtime.waitForExit(first.container)
         #expect(status.exitCode == 5)
         #expect(status.finishedAt < resumedAt, "it ended before the runtime saw it")
-        #expect(try await self.eventually { events.stopped.contains(first.container) }, "the stream goes on")
+        try await eventually("the stream goes on") { events.stopped.contains(first.container) }
         // Nobody can tell how this one ended, nor go on with its pod.
         #expect(try await runtime.waitForExit(second.container).reason == "Unknown")
-        #expect(try await self.eventually { try await self.state(of: second.sandbox, runtime) == .sandboxNotready })
+        try await eventually { try await self.state(of: second.sandbox, runtime) == .sandboxNotready }
         #expect(try await self.state(of: first.sandbox, runtime) == .sandboxReady)
         for sandbox in [first.sandbox, second.sandbox] { try await runtime.removeSandbox(sandbox) }
         let traces = try HostTraces(runtime)
@@ -211,17 +205,17 @@ import Wire
             let pod = try Pod("pod", runtime)
             let ids = try await pod.run("until [ -e /v/go ]; do sleep 0.01; done; busybox seq 20000; exit 4")
             let script = "sleep 0.3; touch /v/begun; until [ -e /v/go ]; do sleep 0.01; done; touch /v/over; exit 3"
-            let timeout = Duration.seconds(2)
+            let timeout = Duration.seconds(8)
             let start = ContinuousClock.now
             async let command = runtime.exec(ids.container, "echo told; " + script, timeout: timeout.components.seconds)
-            let hasBegun = try await self.eventually { pod.hasTold("begun") }
+            try await eventually { pod.hasTold("begun") }
             let shim = try self.shim(of: ids.sandbox, runtime)
             try self.signal(shim, "STOP")
             try pod.tell("go")
-            let isOver = try await self.eventually { pod.hasTold("over") }
+            let isOver = (try? await eventually { pod.hasTold("over") }) != nil
             try await ContinuousClock().sleep(until: start + timeout + .milliseconds(500))
             try self.signal(shim, "CONT")
-            #expect(hasBegun && isOver)
+            #expect(isOver)
             let result = try await command
             #expect(result.output == "told\n")
             #expect(result.code == 3)

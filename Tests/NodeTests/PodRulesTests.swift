@@ -2,6 +2,7 @@ import Core
 import KubernetesAPI
 import Linux
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -15,7 +16,7 @@ import Wire
             try await runtime.importBusybox()
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
                 func pod(_ sysctl: String, _ value: String) -> CoreV1.Pod {
-                    kubelet.pod(sysctl.split(separator: "/").joined(), "cat /proc/sys/\(sysctl); sleep 60") {
+                    kubelet.pod(sysctl.split(separator: "/").joined(), "cat /proc/sys/\(sysctl); sleep 600") {
                         $0.spec.securityContext = CoreV1.PodSecurityContext { context in
                             context.sysctls = [
                                 CoreV1.Sysctl {
@@ -31,9 +32,7 @@ import Wire
                 for pod in [evil, good] { kubelet.pods.update(pod) }
                 #expect(try await kubelet.wait(for: evil) { $0.phase == "Failed" }.reason == "SysctlForbidden")
                 _ = try await kubelet.wait(for: good) { $0.phase == "Running" }
-                for _ in 0..<400 where try await kubelet.log(good).isEmpty {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { try await !kubelet.log(good).isEmpty }
                 #expect(try await kubelet.log(good) == "77\n")
                 for pod in [evil, good] { try await kubelet.delete(pod) }
             }
@@ -48,7 +47,7 @@ import Wire
             cluster.state.withLock { $0.nodes["node-1"] = CoreV1.Node { $0.metadata.name = "node-1" } }
             try await KubeletFixture.run(runtime, cluster) { kubelet in
                 let pods = ["first", "second", "third"].map { name in
-                    kubelet.pod(name, "trap 'exit 0' TERM; sleep 60 & wait") {
+                    kubelet.pod(name, "trap 'exit 0' TERM; sleep 600 & wait") {
                         $0.spec.containers[0].ports = [
                             CoreV1.ContainerPort {
                                 $0.containerPort = 80
@@ -86,9 +85,7 @@ import Wire
                 }
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                for _ in 0..<400 where try await kubelet.log(pod) != "up\n" {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { try await kubelet.log(pod) == "up\n" }
                 // The log goes with the pod, so the pod only ends here.
                 kubelet.pods.end(
                     uid: pod.metadata.uid,
@@ -107,7 +104,7 @@ import Wire
             let cluster = KubeletFixture.Cluster()
             cluster.state.withLock { $0.tokenLifetime = .milliseconds(500) }
             try await KubeletFixture.run(runtime, cluster) { kubelet in
-                let script = "while grep -q 'token 1$' /t/token; do sleep 0.1; done; echo renewed; sleep 60"
+                let script = "while grep -q 'token 1$' /t/token; do sleep 0.1; done; echo renewed; sleep 600"
                 let pod = kubelet.pod("tokens", script) {
                     $0.spec.volumes = [
                         CoreV1.Volume { volume in
@@ -132,10 +129,7 @@ import Wire
                 }
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                for _ in 0..<400 where try await !kubelet.log(pod).hasSuffix("renewed\n") {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
-                #expect(try await kubelet.log(pod).hasSuffix("renewed\n"))
+                try await eventually { try await kubelet.log(pod).hasSuffix("renewed\n") }
                 try await kubelet.delete(pod)
             }
         }
@@ -145,7 +139,10 @@ import Wire
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()
             try await KubeletFixture.run(runtime, KubeletFixture.Cluster()) { kubelet in
-                let pod = kubelet.pod("busy", "dd if=/dev/zero of=/e/f bs=1M count=1; while true; do :; done") {
+                let pod = kubelet.pod(
+                    "busy",
+                    "dd if=/dev/zero of=/e/f bs=1M count=1; echo written; while :; do :; done"
+                ) {
                     $0.spec.volumes = [
                         CoreV1.Volume {
                             $0.name = "e"
@@ -161,7 +158,7 @@ import Wire
                 }
                 kubelet.pods.update(pod)
                 _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
-                try await ContinuousClock().sleep(for: .seconds(1))
+                try await eventually { try await kubelet.log(pod).contains("written") }
                 let stats = await StatsSummary(
                     context: kubelet.context,
                     provider: kubelet.provider,

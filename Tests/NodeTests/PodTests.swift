@@ -20,8 +20,9 @@ import Wire
             var config = runtime.containerConfig(
                 "main",
                 """
+                trap 'exit 3' TERM
                 echo out $A $FROM; echo err >&2; cat /etc/hostname /etc/resolv.conf; pwd; id -u
-                trap 'exit 3' TERM; sleep 60 & wait
+                sleep 600 & wait
                 """
             )
             config.envs = [
@@ -42,6 +43,7 @@ import Wire
             #expect(seen.error == "e\n")
             #expect(seen.code == 5)
 
+            _ = try await runtime.log("web", "main", lines: 6)
             try await runtime.stopContainer(container, timeout: 10)
             let ended = try await runtime.status(container)
             #expect(ended.state == .containerExited)

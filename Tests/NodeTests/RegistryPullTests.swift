@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -13,7 +14,8 @@ import Wire
     }
 )
 struct RegistryPullTests {
-    private let port = 20_000 + Int.random(in: 0..<20_000)
+    /// Below the ports that the kernel gives to clients.
+    private let port = Int.random(in: 20_000..<30_000)
 
     private func withRegistry(_ runtime: RuntimeFixture, _ body: (String) async throws -> Void) async throws {
         let configuration = """
@@ -31,13 +33,8 @@ struct RegistryPullTests {
         let image = try BusyboxImage(in: runtime.scratch)
         let name = "127.0.0.1:\(self.port)/team/app:v1"
         let copy = ["copy", "-q", "--dest-tls-verify=false", "oci:\(image.layout)", "docker://\(name)"]
-        for attempt in 1...40 {
-            do {
-                try BusyboxImage.run("/usr/bin/skopeo", copy)
-                break
-            } catch  where attempt < 40 {
-                try await ContinuousClock().sleep(for: .milliseconds(100))
-            }
+        try await eventually("the registry must take the image") {
+            (try? BusyboxImage.run("/usr/bin/skopeo", copy)) != nil
         }
         try await body(name)
     }

@@ -5,6 +5,7 @@ import Logging
 import RPC
 import Runtime
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -52,23 +53,20 @@ import Wire
                 _ = try await kubelet.wait(for: own) { $0.phase == "Running" }
                 let mine = cpus.cpus(for: "c", of: own.metadata.uid)
                 #expect(mine.count == 1 && mine.intersection(reserved).isEmpty)
-                func isOn(_ pod: CoreV1.Pod, _ cpus: CPUSet) async throws -> Bool {
-                    for _ in 0..<200 {
-                        let log = try await kubelet.log(pod)
-                        if log.hasSuffix("Cpus_allowed_list:\t\(cpus)\n") { return true }
-                        try await ContinuousClock().sleep(for: .milliseconds(50))
+                func expect(_ pod: CoreV1.Pod, on cpus: CPUSet) async throws {
+                    try await eventually("\(pod.metadata.name) must run on \(cpus)") {
+                        try await kubelet.log(pod).hasSuffix("Cpus_allowed_list:\t\(cpus)\n")
                     }
-                    return false
                 }
-                #expect(try await isOn(own, mine))
+                try await expect(own, on: mine)
                 // Who shares, makes room.
                 var applied: [String: CPUSet] = [:]
                 await CPUReconciler(context: kubelet.context, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
-                #expect(try await isOn(shared, topology.cpus.subtracting(mine)))
+                try await expect(shared, on: topology.cpus.subtracting(mine))
                 try await kubelet.delete(own)
                 #expect(cpus.holders.isEmpty)
                 await CPUReconciler(context: kubelet.context, pods: kubelet.pods, cpus: cpus).reconcile(&applied)
-                #expect(try await isOn(shared, topology.cpus))
+                try await expect(shared, on: topology.cpus)
                 try await kubelet.delete(shared)
             }
         }
@@ -88,7 +86,7 @@ import Wire
                     ]
                 }
             )
-            try await ContinuousClock().sleep(for: .seconds(3600))
+            try await untilCancelled()
         }
         router.register(DevicePluginAPI.DevicePluginService.allocate) { request, _ in
             DevicePluginAPI.AllocateResponse {
@@ -139,9 +137,7 @@ import Wire
             let name = "example.com/widget"
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await devices.run() }
-                for _ in 0..<200 where !Files.exists(directory + "/kubelet.sock") {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { Files.exists(directory + "/kubelet.sock") }
                 let plugin = try Self.plugin(at: directory + "/w.sock")
                 try await plugin.bind()
                 group.addTask { try await plugin.run() }
@@ -150,15 +146,13 @@ import Wire
                     socket: directory + "/w.sock",
                     DevicePluginAPI.DevicePluginOptions()
                 )
-                for _ in 0..<200 where devices.amounts[name]?.allocatable != 1 {
-                    try await ContinuousClock().sleep(for: .milliseconds(25))
-                }
+                try await eventually { devices.amounts[name]?.allocatable == 1 }
                 try await KubeletFixture.run(runtime, KubeletFixture.Cluster(), resources: resources) { kubelet in
                     func pod(_ name: String) -> CoreV1.Pod {
                         kubelet.pod(
                             name,
                             "echo $WIDGETS; head -c 3 /dev/widget | wc -c; cat /etc/widget >/dev/null && echo there;"
-                                + " sleep 60"
+                                + " sleep 600"
                         ) {
                             $0.spec.containers[0].resources = Self.limits(["example.com/widget": "1"])
                         }
@@ -166,12 +160,8 @@ import Wire
                     let first = pod("first")
                     kubelet.pods.update(first)
                     _ = try await kubelet.wait(for: first) { $0.phase == "Running" }
-                    var log = ""
-                    for _ in 0..<200 where !log.hasSuffix("there\n") {
-                        log = try await kubelet.log(first)
-                        try await ContinuousClock().sleep(for: .milliseconds(25))
-                    }
-                    #expect(log == "w0\n3\nthere\n")
+                    try await eventually { try await kubelet.log(first).hasSuffix("there\n") }
+                    #expect(try await kubelet.log(first) == "w0\n3\nthere\n")
                     let second = pod("second")
                     kubelet.pods.update(second)
                     let status = try await kubelet.wait(for: second) { $0.phase == "Failed" }

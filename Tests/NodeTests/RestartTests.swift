@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -20,8 +21,10 @@ import Wire
             try await runtime.startContainer(ids.ending)
         }
         let before = try runtime.log("pod", "staying").count
-        try await ContinuousClock().sleep(for: .seconds(1))
-        #expect(try runtime.log("pod", "staying").count > before, "logs are written while no runtime runs")
+        // Ten ticks, within which the other container ends.
+        try await eventually("logs are written while no runtime runs") {
+            try runtime.log("pod", "staying").count > before + 10
+        }
         try await runtime.serving {
             #expect(try await runtime.status(ids.staying).state == .containerRunning)
             let ended = try await runtime.waitForExit(ids.ending)

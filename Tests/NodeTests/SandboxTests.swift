@@ -2,6 +2,7 @@ import Linux
 import RPC
 import Runtime
 import Synchronization
+import TestSupport
 import Testing
 import Wire
 
@@ -101,9 +102,7 @@ import Wire
             let path = "\(runtime.configuration.state)/sandboxes/\(sandbox)/shim.pid"
             let shim = try #require(Files.line(path).flatMap { Int32($0) })
             try LinuxSystemCalls().kill(pid: shim, signal: Signal.kill)
-            for _ in 0..<200 where try await self.status(runtime, sandbox).status.state == .sandboxReady {
-                try await ContinuousClock().sleep(for: .milliseconds(10))
-            }
+            try await eventually { try await self.status(runtime, sandbox).status.state != .sandboxReady }
             #expect(try await self.status(runtime, sandbox).status.state == .sandboxNotready)
             let config = runtime.containerConfig("c", "true")
             let error = await #expect(throws: GRPCStatus.self) {
@@ -166,9 +165,7 @@ import Wire
             let id = try await runtime.createContainer(sandbox, pod, runtime.containerConfig("c", "true"))
             try await runtime.removeContainer(id)
             try await runtime.removeSandbox(sandbox)
-            for _ in 0..<200 where log.types(sandbox).last != .containerDeletedEvent {
-                try await ContinuousClock().sleep(for: .milliseconds(10))
-            }
+            try await eventually { log.types(sandbox).last == .containerDeletedEvent }
             #expect(
                 log.types(sandbox) == [
                     .containerCreatedEvent, .containerStartedEvent, .containerStoppedEvent, .containerDeletedEvent,
@@ -198,7 +195,7 @@ import Wire
             #expect(info.contains(#""sandboxID":"\#(sandbox)""#))
             #expect(info.contains(#""args":["/bin/sh","-c","sleep 1000"]"#))
             let pid = try #require(info.firstMatch(of: /"pid":([0-9]+),"removing"/)).1
-            #expect(Files.line("/proc/\(pid)/comm") == "sleep")
+            try await eventually { Files.line("/proc/\(pid)/comm") == "sleep" }
             let shared = try #require(try await self.status(runtime, sandbox, verbose: true).info["info"])
             #expect(shared.contains(#""type":"network"}"#) && shared.contains("/netns/\(sandbox)"))
             try await runtime.removeSandbox(sandbox)

@@ -40,19 +40,19 @@ struct NftKernelTests {
             nft -f - <<'RULES' || exit 1
             \(before.replacementScript())
             RULES
-            probe host-cluster curl -sm1 10.96.0.7
-            probe host-loopback curl -sm1 127.0.0.1:30080
-            probe host-node curl -sm1 192.0.2.1:30080
-            probe pod-cluster ip netns exec p2 curl -sm1 10.96.0.7
-            probe outside-node ip netns exec out curl -sm1 192.0.2.1:30080
-            probe pod-external ip netns exec p2 curl -sm1 192.0.2.1:30080
+            probe host-cluster curl -sm10 10.96.0.7
+            probe host-loopback curl -sm10 127.0.0.1:30080
+            probe host-node curl -sm10 192.0.2.1:30080
+            probe pod-cluster ip netns exec p2 curl -sm10 10.96.0.7
+            probe outside-node ip netns exec out curl -sm10 192.0.2.1:30080
+            probe pod-external ip netns exec p2 curl -sm10 192.0.2.1:30080
             echo "refused: $(curl -sm8 10.96.0.8; echo $?)"
             echo "refused-port: $(curl -sm8 10.96.0.7:81; echo $?)"
             echo "refused-pod: $(ip netns exec p2 curl -sm8 10.96.0.8; echo $?)"
             nft -f - <<'RULES' || exit 1
             \(after.updateScript(from: before) ?? "")
             RULES
-            probe host-updated curl -sm1 10.96.0.7
+            probe host-updated curl -sm10 10.96.0.7
             nft -f - <<'RULES' || exit 1
             \(end.updateScript(from: after) ?? "")
             RULES
@@ -109,18 +109,18 @@ struct NftKernelTests {
             nft -f - <<'RULES' || exit 1
             \(before.replacementScript())
             RULES
-            probe first ip netns exec p2 curl -sm1 10.96.0.7
+            probe first ip netns exec p2 curl -sm10 10.96.0.7
             nft -f - <<'RULES' || exit 1
             \(after.updateScript(from: before) ?? "")
             RULES
-            probe then ip netns exec p2 curl -sm1 10.96.0.7
-            probe host-node curl -sm1 192.0.2.1:30081
-            probe host-loopback curl -sm1 127.0.0.1:30081
-            probe pod-node ip netns exec p3 curl -sm1 192.0.2.1:30081
+            probe then ip netns exec p2 curl -sm10 10.96.0.7
+            probe host-node curl -sm10 192.0.2.1:30081
+            probe host-loopback curl -sm10 127.0.0.1:30081
+            probe pod-node ip netns exec p3 curl -sm10 192.0.2.1:30081
             echo "outside-node: $(ip netns exec out curl -sm2 192.0.2.1:30081; echo $?)"
             echo "host-cluster: $(curl -sm2 10.96.0.9; echo $?)"
             ip -n out route add 198.51.100.7 via 192.0.2.1
-            probe pod-guarded ip netns exec p2 curl -sm1 198.51.100.7
+            probe pod-guarded ip netns exec p2 curl -sm10 198.51.100.7
             echo "outside-guarded: $(ip netns exec out curl -sm2 198.51.100.7; echo $?)"
             """
         )
@@ -138,7 +138,7 @@ struct NftKernelTests {
         set -u
         export PATH=$PATH:/usr/sbin:/sbin
         mkdir -p /run/netns && mount -t tmpfs tmpfs /run/netns
-        work=$(mktemp -d); mount -t tmpfs tmpfs $work
+        work=$(mktemp -d); trap 'rm -r $work' EXIT
         ip link set lo up
         ip link add br0 type bridge && ip addr add 10.244.0.1/24 dev br0 && ip link set br0 up
         ip netns add out

@@ -1,5 +1,6 @@
 import Linux
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Runtime
@@ -45,7 +46,7 @@ import Testing
                 try await store.ingest {
                     try store.content.store([1, 2, 3])
                     door.yield()
-                    try await ContinuousClock().sleep(for: .seconds(600))
+                    try await untilCancelled()
                 }
             }
             for await _ in steps { break }

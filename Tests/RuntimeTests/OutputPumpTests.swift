@@ -2,6 +2,7 @@ import Core
 import Linux
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import Runtime
@@ -33,7 +34,7 @@ import Testing
         let writer = try Descriptor(path: path, .writeOnly)
         try writer.writeAll(Array("first".utf8))
         async let end: Void = pump.run()
-        while output.bytes.isEmpty { try await ContinuousClock().sleep(for: .milliseconds(1)) }
+        try await eventually { !output.bytes.isEmpty }
         let held = try self.holdUpLoops()
         try writer.writeAll(Array(" last".utf8))
         async let windingDown: Void = pump.windDown()

@@ -40,7 +40,10 @@ final class EtcdProcess: Sendable {
                     if data.isEmpty { break }
                     log += String(decoding: data, as: UTF8.self)
                     guard log.contains("serving insecure client requests") else { continue }
-                    errors.fileHandleForReading.readabilityHandler = { _ = $0.availableData }
+                    errors.fileHandleForReading.readabilityHandler = { handle in
+                        // At its end a pipe is readable for ever.
+                        if handle.availableData.isEmpty { handle.readabilityHandler = nil }
+                    }
                     return EtcdProcess(port: port, process: process, directory: directory)
                 }
                 process.waitUntilExit()

@@ -87,7 +87,8 @@ struct Etcdctl: Sendable {
     private func makeProcess(_ arguments: [String]) -> Process {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: Self.path)
-        process.arguments = ["--endpoints", self.endpoint] + self.options + arguments
+        // The default of two seconds includes the login. Of two flags the later counts.
+        process.arguments = ["--endpoints", self.endpoint, "--dial-timeout", "30s"] + self.options + arguments
         process.environment = ["ETCDCTL_API": "3", "PATH": "/usr/bin:/bin"]
         process.standardInput = FileHandle.nullDevice
         return process

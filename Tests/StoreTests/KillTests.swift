@@ -1,5 +1,6 @@
 import Store
 import Synchronization
+import TestSupport
 import Testing
 
 /// A real process, really killed.
@@ -28,7 +29,7 @@ struct KillTests {
                     group.addTask { await Self.write(ledger, process.store, round: round, writer: writer) }
                 }
                 let target = ledger.count + 150
-                while ledger.count < target { await Task.yield() }
+                try await eventually { ledger.count >= target }
                 try await process.kill()
             }
             await process.store.shutdown()

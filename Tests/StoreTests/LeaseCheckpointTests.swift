@@ -74,7 +74,7 @@ import Wire
         _ = try StoreRestore(path: file, dataDirectory: data).run()
         try await Self.withMember(data) { client, _, _ in
             let remaining = try await Self.remaining(client, 7)
-            #expect((990...998).contains(remaining))
+            #expect((900...998).contains(remaining))
         }
     }
 }

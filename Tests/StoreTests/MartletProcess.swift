@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestSupport
 import Transport
 
 /// `martlet store` as a process of its own, from the same build as the tests.
@@ -57,12 +58,8 @@ final class MartletProcess: Sendable {
                 repeatFor: .zero,
                 logger: silentLogger
             )
-            while process.isRunning {
-                if (try? await store.currentRevision()) != nil {
-                    return MartletProcess(process: process, port: port, store: store)
-                }
-                _ = try await blocking { usleep(20_000) }
-            }
+            try await eventually { (try? await store.currentRevision()) != nil || !process.isRunning }
+            if process.isRunning { return MartletProcess(process: process, port: port, store: store) }
             await store.shutdown()
         }
         throw NotStarted()

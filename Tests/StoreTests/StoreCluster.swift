@@ -1,6 +1,7 @@
 import Foundation
 import Store
 import Synchronization
+import TestSupport
 import Transport
 
 /// Several `martlet store` processes that make up a cluster on the loopback.
@@ -162,16 +163,11 @@ final class StoreCluster: Sendable {
     /// Waits until a member answers linearizable reads, which takes a leader.
     func waitUntilServing(_ member: Member) async throws {
         let client = try member.client()
-        let deadline = ContinuousClock.now + .seconds(60)
-        while ContinuousClock.now < deadline {
-            if (try? await client.currentRevision()) != nil {
-                await client.shutdown()
-                return
-            }
+        try await eventually("\(member.name) must serve") {
             guard member.isRunning else { throw Failure(description: "\(member.name) ended before it served") }
-            _ = try await blocking { usleep(20_000) }
+            return (try? await client.currentRevision()) != nil
         }
-        throw Failure(description: "\(member.name) does not serve")
+        await client.shutdown()
     }
 
     /// What `etcdctl endpoint status` says, by member; of all if none are named.
@@ -198,28 +194,15 @@ final class StoreCluster: Sendable {
 
     /// The member that leads.
     func leader() async throws -> Member {
-        for _ in 0..<200 {
-            if let leader = try await self.status().first(where: { $0.status.leader == $0.status.header.memberID }) {
-                return leader.member
-            }
-            _ = try await blocking { usleep(50_000) }
+        try await eventualValue("a member must lead") {
+            try await self.status().first { $0.status.leader == $0.status.header.memberID }?.member
         }
-        throw Failure(description: "nobody leads")
     }
 
     /// Ends all processes.
     func stop() async throws {
         for member in self.members where member.isRunning { member.signal(SIGCONT) }
         for member in self.members where member.isRunning { try await member.stop() }
-    }
-}
-
-/// Tries until it holds; the time limit is only there for a test that fails.
-func eventually(_ body: () async throws -> Bool) async throws {
-    let deadline = ContinuousClock.now + .seconds(60)
-    while try await !body() {
-        guard ContinuousClock.now < deadline else { throw StoreCluster.Failure(description: "it never came to be") }
-        _ = try await blocking { usleep(50_000) }
     }
 }
 

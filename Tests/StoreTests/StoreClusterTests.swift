@@ -1,6 +1,7 @@
 import Foundation
 import Store
 import Synchronization
+import TestSupport
 import Testing
 
 /// Three members, real processes on real disks, that lose each other.
@@ -24,10 +25,9 @@ struct StoreClusterTests {
             #expect(Set(status.map(\.status.leader)).count == 1)
             #expect(Set(status.map(\.status.header.clusterID)).count == 1)
             #expect(Set(status.map(\.status.header.memberID)).count == 3)
-            let list = try await cluster.etcdctl().run("member", "list")
             for member in cluster.members {
                 let line = ", started, \(member.name), \(member.peerURL), http://\(member.endpoint), false"
-                #expect(list.text.contains(line), "\(list.text)")
+                try await eventually(line) { try await cluster.etcdctl().run("member", "list").text.contains(line) }
             }
         }
     }
@@ -79,7 +79,7 @@ struct StoreClusterTests {
             let id = String(target.status.header.memberID, radix: 16)
             let moved = try await cluster.etcdctl([leader]).run("move-leader", id)
             #expect(moved.status == 0, "\(moved.errors)")
-            #expect(try await cluster.leader() === target.member)
+            try await eventually { try await cluster.leader() === target.member }
             let refused = try await cluster.etcdctl([leader]).run("move-leader", id)
             #expect(refused.errors.contains("no leader endpoint given"))
         }

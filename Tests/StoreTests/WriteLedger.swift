@@ -1,6 +1,7 @@
 import Foundation
 import Store
 import Synchronization
+import TestSupport
 import Testing
 
 /// Writes that were acknowledged. Each must be there afterwards, on every member.
@@ -28,7 +29,7 @@ final class WriteLedger: Sendable {
                 self.state.withLock { $0.acknowledged[key] = revision }
             } else {
                 // The member is down or has no leader: nothing to do but to wait a little.
-                _ = try await blocking { usleep(10_000) }
+                try await Task.sleep(for: .milliseconds(10))
             }
         }
         await client.shutdown()
@@ -48,15 +49,9 @@ final class WriteLedger: Sendable {
         }
     }
 
-    /// Waits until so many writes are acknowledged; the time limit is only there for a test that fails.
+    /// Waits until so many writes are acknowledged.
     func wait(for count: Int) async throws {
-        let deadline = ContinuousClock.now + .seconds(60)
-        while self.count < count {
-            guard ContinuousClock.now < deadline else {
-                throw StoreCluster.Failure(description: "\(self.count) writes where \(count) were to be")
-            }
-            _ = try await blocking { usleep(5_000) }
-        }
+        try await eventually("\(self.count) writes where \(count) were to be") { self.count >= count }
     }
 
     /// Looks for every acknowledged write on a member.

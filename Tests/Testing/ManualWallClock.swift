@@ -42,7 +42,7 @@ package final class ManualWallClock: WallClock {
 
     /// Waits until a task sleeps on this clock. A sleep that begins after an advance is not shortened by it.
     package func waitForSleeper() async throws {
-        while !self.hasSleepers { try await SystemWallClock().sleep(for: .milliseconds(1)) }
+        try await eventually("a task must sleep") { self.hasSleepers }
     }
 
     /// Moves time forward and wakes the sleepers whose deadline has come.

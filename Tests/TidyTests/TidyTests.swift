@@ -8,6 +8,9 @@ struct TidyTests {
         ("Task.sleep", 1...5),
     ]
 
+    /// Real sleeps in tests: where elapsed time is the subject, or paces a load. The number may only fall.
+    private static let sleepsMax = 14
+
     @Test func filesAreFound() {
         #expect(SourceTree.sources.contains { $0.path == "Sources/Core/Instant.swift" })
         #expect(SourceTree.tests.contains { $0.path == "Tests/TidyTests/TidyTests.swift" })
@@ -63,6 +66,14 @@ struct TidyTests {
             file.code.compactMap { number, text in text.contains("ContinuousClock") ? "\(file.path):\(number)" : nil }
         }
         #expect(found.isEmpty, "use the component's `WallClock`:\n\(found.joined(separator: "\n"))")
+    }
+
+    @Test func testsWaitForConditions() {
+        let sleeps = ["Task.sleep(", "Thread.sleep(", "Clock().sleep(", "usleep("]
+        let found = SourceTree.tests.filter { $0.target != "TidyTests" }.flatMap { file in
+            file.code.filter { line in sleeps.contains { line.text.contains($0) } }.map { "\(file.path):\($0.number)" }
+        }
+        #expect(found.count == Self.sleepsMax, "use `eventually` or a manual clock:\n\(found.joined(separator: "\n"))")
     }
 
     @Test func nothingIsLeftToFix() {

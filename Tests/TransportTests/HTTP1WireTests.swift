@@ -96,7 +96,8 @@ import TransportTestSupport
 
     @Test func anIdleConnectionIsClosed() async throws {
         var limits = HTTPLimits()
-        limits.idleTimeout = .milliseconds(100)
+        // It runs before the first request, too.
+        limits.idleTimeout = .seconds(3)
         try await TestServer.run(limits: limits, answer: Self.echo) { (endpoint) async throws in
             try await RawConnection.open(endpoint) { (connection: inout RawConnection) async throws in
                 try await connection.send("GET / HTTP/1.1\r\nhost: x\r\n\r\n")

@@ -1,6 +1,7 @@
 import APIServer
 import Identity
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 

@@ -1,6 +1,7 @@
 import APIServer
 import KubernetesAPI
 import Store
+import TestSupport
 import Testing
 import Transport
 

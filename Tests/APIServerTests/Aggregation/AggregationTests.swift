@@ -3,6 +3,7 @@ import Core
 import Identity
 import KubernetesAPI
 import NIOCore
+import TestSupport
 import Testing
 import Transport
 

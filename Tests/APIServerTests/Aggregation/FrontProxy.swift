@@ -2,6 +2,7 @@ import APIServer
 import Core
 import Identity
 import KubernetesAPI
+import TestSupport
 import Transport
 
 /// The authority and the certificate of a server that speaks for users.

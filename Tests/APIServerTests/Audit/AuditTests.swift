@@ -41,21 +41,30 @@ struct AuditTests {
         _ configure: (_ path: String) -> APIServer.AuditConfiguration,
         _ body: (TestServer) async throws -> Void
     ) async throws -> [JSONValue] {
-        let path = FileManager.default.temporaryDirectory.appendingPathComponent("audit-\(UUID().uuidString).log").path
-        defer { try? FileManager.default.removeItem(atPath: path) }
+        try await self.log(configure, body).split(separator: UInt8(ascii: "\n")).map { try JSONParser.parse(Array($0)) }
+    }
+
+    private func log(
+        _ configure: (_ path: String) -> APIServer.AuditConfiguration,
+        _ body: (TestServer) async throws -> Void
+    ) async throws -> Data {
+        // A directory, for a large log is rotated into a second file.
+        let directory = FileManager.default.temporaryDirectory.appending(path: "audit-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: directory) }
+        let path = directory.appending(path: "audit.log").path
         try await TestServer.run { configuration in
             configuration.audit = configure(path)
         } _: { server in
             try await body(server)
         }
-        let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
-        return try text.split(separator: "\n").map { try JSONParser.parse(Array($0.utf8)) }
+        return FileManager.default.contents(atPath: path) ?? Data()
     }
 
     @Test func requestsThatAreOverAreForgotten() async throws {
         let value = String(repeating: "v", count: 900_000)
         let object = #"{"metadata":{"generateName":"a"},"data":{"k":"\#(value)"}}"#
-        _ = try await self.run { server in
+        _ = try await self.log({ APIServer.AuditConfiguration(policy: Self.policy, path: $0) }) { server in
             let path = "/api/v1/namespaces/default/configmaps?dryRun=All"
             for _ in 0..<5 { _ = try await server.send("POST", path, object) }
             let before = try UnreadListTests.residentBytes()

@@ -1,6 +1,7 @@
 import APIServer
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 

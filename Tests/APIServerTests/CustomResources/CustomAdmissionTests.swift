@@ -2,6 +2,7 @@ import Core
 import Identity
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 

@@ -1,4 +1,5 @@
 import KubernetesAPI
+import TestSupport
 import Transport
 
 /// Definitions of custom resources that tests make.

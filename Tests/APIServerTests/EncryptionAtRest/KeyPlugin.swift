@@ -3,6 +3,7 @@ import Foundation
 import Logging
 import RPC
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -14,7 +15,7 @@ final class KeyPlugin: Sendable {
         var healthz = "ok"
         var version = "v2"
         var failure: GRPCStatus?
-        var delay = Duration.zero
+        var hangs = false
         var encryptedCount = 0
         var decryptedCount = 0
     }
@@ -102,7 +103,7 @@ final class KeyPlugin: Sendable {
 
     private func turn(_ body: @Sendable (inout State) -> State) async throws -> State {
         let state = self.state.withLock { body(&$0) }
-        if state.delay > .zero { try await ContinuousClock().sleep(for: state.delay) }
+        if state.hangs { try await untilCancelled() }
         if let failure = state.failure { throw failure }
         return state
     }
@@ -112,7 +113,7 @@ final class KeyPlugin: Sendable {
     }
 
     /// The entry of an EncryptionConfiguration.
-    func entry(timeout: String = "300ms") -> String {
+    func entry(timeout: String = "30s") -> String {
         "{kms: {apiVersion: v2, name: \(self.name), endpoint: 'unix://\(self.socket)', timeout: \(timeout)}}"
     }
 }

@@ -4,6 +4,7 @@ import KubernetesAPI
 import RPC
 import Store
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -116,7 +117,7 @@ struct KeyPluginTests {
     @Test func pluginsMayBeAwayForAWhile() async throws {
         let (store, clock) = (MemoryStore(), HandClock())
         try await KeyPlugin.run { plugin in
-            try await Self.run(Self.file(plugin.entry()), store: store, clock: clock) { server, _ in
+            try await Self.run(Self.file(plugin.entry(timeout: "2s")), store: store, clock: clock) { server, _ in
                 #expect(try await Self.create(server, "a").status == 201)
                 await plugin.stop()
                 clock.advance(by: .seconds(170))
@@ -135,7 +136,7 @@ struct KeyPluginTests {
             }
             await plugin.stop()
             // A server that starts without its plugin serves what needs no plugin.
-            try await Self.run(Self.file(plugin.entry()), store: store, clock: clock) { server, _ in
+            try await Self.run(Self.file(plugin.entry(timeout: "2s")), store: store, clock: clock) { server, _ in
                 // Health is told before the server has started, so wait for a request that waits for that.
                 _ = try await server.send("GET", "/version")
                 #expect(try await server.send("GET", "/livez").text == "ok")
@@ -161,7 +162,7 @@ struct KeyPluginTests {
         let clock = HandClock()
         try await KeyPlugin.run { one in
             try await KeyPlugin.run("two") { two in
-                try await Self.run(Self.file(one.entry(), two.entry()), clock: clock) { server, _ in
+                try await Self.run(Self.file(one.entry(timeout: "3s"), two.entry()), clock: clock) { server, _ in
                     func health(_ change: (inout KeyPlugin.State) -> Void) async throws -> String {
                         one.set { $0 = KeyPlugin.State(keyID: $0.keyID, encryptedCount: $0.encryptedCount) }
                         one.set(change)
@@ -181,7 +182,7 @@ struct KeyPluginTests {
                     // Who asks again at once gets the same, without the plugin being asked.
                     let again = try await server.send("GET", "/healthz/kms-providers").text
                     #expect(again == "internal server error: kms-provider-0: \(disabled)\n")
-                    let slow = try await health { $0.delay = .seconds(5) }
+                    let slow = try await health { $0.hangs = true }
                     #expect(slow == status + "rpc error: code = DeadlineExceeded desc = context deadline exceeded\n")
                     let ill = "kmsv2 Provider one is not healthy, error: "
                     #expect(
@@ -216,7 +217,7 @@ struct KeyPluginTests {
                     #expect(try await Self.keyID(server, "a", of: one) == "key-1")
                     // A plugin that is not there changes nothing.
                     await two.stop()
-                    try file.write(Self.file(two.entry(), one.entry()))
+                    try file.write(Self.file(two.entry(timeout: "300ms"), one.entry()))
                     let failure = "apiserver_encryption_config_controller_automatic_reloads_total"
                     try await eventually {
                         let text = try await server.send("GET", "/metrics").text

@@ -1,6 +1,7 @@
 import APIServer
 import KubernetesAPI
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 
@@ -47,8 +48,9 @@ struct FlowControlTests {
 
     /// One seat, and a request that keeps it longer than another may wait.
     @Test func whatThereIsNoRoomForIsRefused() async throws {
-        try await Self.run(seats: 1) { server, joe in
-            server.store.delay.withLock { $0 = ("/registry/configmaps/", .milliseconds(1_500)) }
+        // A request waits for a quarter of the timeout.
+        try await Self.run(seats: 1, timeout: .seconds(12)) { server, joe in
+            server.store.heldPrefix.withLock { $0 = "/registry/configmaps/" }
             async let slow = TestServer.send(joe, "GET", "/api/v1/configmaps")
             try await eventually {
                 try await server.send("GET", "/metrics").text.contains(
@@ -63,6 +65,7 @@ struct FlowControlTests {
             #expect(refused.headers.first("x-kubernetes-pf-flowschema-uid") != nil)
             // Administrators have a level of their own.
             #expect(try await server.send("GET", "/api/v1/secrets").status == 200)
+            server.store.heldPrefix.withLock { $0 = nil }
             #expect(try await slow.status == 200)
             let metrics = try await server.send("GET", "/metrics").text
             let line =
@@ -102,7 +105,7 @@ struct FlowControlTests {
     /// A server with so many seats, and a user of the default level who may read.
     static func run(
         seats: Int,
-        timeout: Duration = .seconds(2),
+        timeout: Duration,
         stallTimeout: Duration = .seconds(30),
         _ body: (TestServer, HTTPClient) async throws -> Void
     ) async throws {

@@ -4,6 +4,7 @@ import KubernetesAPI
 import Logging
 import NIOCore
 import Store
+import TestSupport
 import Testing
 import Transport
 import Wire

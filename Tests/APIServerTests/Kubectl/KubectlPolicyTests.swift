@@ -1,5 +1,6 @@
 import APIServer
 import KubernetesAPI
+import TestSupport
 import Testing
 
 /// Policies as somebody with the real kubectl meets them. Skipped, and said so, where there is none.

@@ -1,5 +1,6 @@
 import Foundation
 import KubernetesAPI
+import TestSupport
 import Transport
 
 /// Sends the requests of a transcript, and masks in the answers what differs from run to run.

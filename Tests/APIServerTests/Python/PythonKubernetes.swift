@@ -27,7 +27,9 @@ enum PythonKubernetes {
     }
 
     private static let start = """
-        import sys, json, time
+        import os, sys, json, tempfile, time
+        # The client copies certificates into temporary files: beside the kubeconfig they go with it.
+        tempfile.tempdir = os.path.dirname(sys.argv[1])
         from kubernetes import client, config
         from kubernetes.client.rest import ApiException
         config.load_kube_config(sys.argv[1])

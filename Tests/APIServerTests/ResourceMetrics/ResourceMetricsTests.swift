@@ -1,5 +1,6 @@
 import Core
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 import Wire

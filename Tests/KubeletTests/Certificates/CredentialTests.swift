@@ -4,6 +4,7 @@ import Identity
 import KubernetesAPI
 import KubernetesClient
 import Linux
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -68,7 +69,7 @@ import Wire
             let binding = try await server.client.get(RBACV1.ClusterRoleBinding.self, name: "approve")
             try await server.client.delete(RBACV1.ClusterRoleBinding.self, name: "approve")
             let waiting = Task { try await self.credentials(options, server) }
-            try await server.until("the kubelet must ask") { try await self.requests(server).count == 1 }
+            try await eventually("the kubelet must ask") { try await self.requests(server).count == 1 }
             waiting.cancel()
             _ = try? await waiting.value
             let again = Task { try await self.credentials(options, server) }
@@ -77,7 +78,7 @@ import Wire
             renewed.metadata.uid = ""
             try await server.client.create(renewed)
             // The controller looks again only when the request changes.
-            try await server.until("the request must be touched") {
+            try await eventually("the request must be touched") {
                 var request = try #require(try await self.requests(server).first)
                 request.metadata.labels["again"] = "true"
                 return (try? await server.client.update(request)) != nil
@@ -103,7 +104,7 @@ import Wire
             #expect(after != before)
             #expect(try await self.requests(server).contains { $0.spec.username == "system:node:n1" })
             // The watch that was there goes on, and new requests are made by the new certificate.
-            try await server.until("the node must be changed") {
+            try await eventually("the node must be changed") {
                 var node = try await credentials.client.get(CoreV1.Node.self, name: "n1")
                 node.metadata.labels["rotated"] = "true"
                 return (try? await credentials.client.update(node)) != nil
@@ -145,7 +146,7 @@ import Wire
                 logger: SigningServer.logger
             ) { _ in }
             let running = Task { await manager.run() }
-            try await server.until("the certificate must come") { manager.current != other }
+            try await eventually("the certificate must come") { manager.current != other }
             running.cancel()
             await running.value
             let certificate = try PeerCertificate(pem: try #require(manager.current).certificatePEM)
@@ -171,7 +172,7 @@ import Wire
             let isServing = { (request: CertificatesV1.CertificateSigningRequest) in
                 request.spec.signerName == "kubernetes.io/kubelet-serving"
             }
-            try await server.until("the kubelet must ask") {
+            try await eventually("the kubelet must ask") {
                 try await self.requests(server).contains(where: isServing)
             }
             // Nobody approves such a request but a person.
@@ -185,7 +186,7 @@ import Wire
                 }
             ]
             try await server.client.update(request, subresource: "approval")
-            try await server.until("the certificate must come") { manager.current != nil }
+            try await eventually("the certificate must come") { manager.current != nil }
             running.cancel()
             await running.value
             let certificate = try PeerCertificate(pem: try #require(store.current()).certificatePEM)

@@ -7,6 +7,7 @@ import KubernetesAPI
 import KubernetesClient
 import Logging
 import Store
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -86,7 +87,7 @@ struct SigningServer: Sendable {
 
     /// What `kubeadm init` leaves behind: who has the token may ask for a node's certificate, and gets it.
     private func prepare() async throws {
-        try await self.until("the server must make what every cluster has") {
+        try await eventually("the server must make what every cluster has") {
             (try? await self.client.get(CoreV1.Namespace.self, name: "kube-system")) != nil
         }
         try await self.client.create(
@@ -139,19 +140,6 @@ struct SigningServer: Sendable {
         ).write(to: path)
     }
 
-    /// Asks again and again until `condition` holds; an issue is recorded when it does not in 30 s.
-    func until(
-        _ what: Comment,
-        sourceLocation: SourceLocation = #_sourceLocation,
-        _ condition: () async throws -> Bool
-    ) async throws {
-        let deadline = ContinuousClock().now + .seconds(30)
-        while ContinuousClock().now < deadline {
-            if try await condition() { return }
-            try await ContinuousClock().sleep(for: .milliseconds(10))
-        }
-        Issue.record(what, sourceLocation: sourceLocation)
-    }
 }
 
 struct OperationFailure: Error, CustomStringConvertible {

@@ -4,7 +4,9 @@ import Linux
 import Logging
 import RPC
 import Synchronization
+import TestSupport
 import Testing
+import Transport
 import Wire
 
 @testable import Kubelet
@@ -30,11 +32,6 @@ import Wire
         ResourceManager(devices: devices, cpus: nil, policy: .none, scope: .container, nodes: [0])
     }
 
-    private func until(_ condition: () -> Bool) async throws {
-        for _ in 0..<1000 where !condition() { try await ContinuousClock().sleep(for: .milliseconds(10)) }
-        #expect(condition())
-    }
-
     private func withManager(
         _ scratch: String,
         _ body: (DeviceManager, TestDevicePlugin, inout ThrowingTaskGroup<Void, any Error>) async throws -> Void
@@ -43,7 +40,7 @@ import Wire
         let plugin = TestDevicePlugin(in: scratch, endpoint: "widget.sock")
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await devices.run() }
-            try await self.until { Files.exists("\(scratch)/kubelet.sock") }
+            try await eventually { Files.exists("\(scratch)/kubelet.sock") }
             try await body(devices, plugin, &group)
             group.cancelAll()
             while let result = await group.nextResult() { _ = result }
@@ -60,7 +57,8 @@ import Wire
         let scratch = try self.scratch()
         defer { try? Files.removeTree(scratch) }
         try await self.withManager(scratch) { devices, plugin, group in
-            group.addTask { try await plugin.run() }
+            let server = try await plugin.listen()
+            group.addTask { try await server.run() }
             plugin.state.withLock { state in
                 state.devices = ["a", "b", "c"].map { TestDevicePlugin.device($0) }
                 state.preferred = ["c"]
@@ -81,12 +79,12 @@ import Wire
                     $0.getPreferredAllocationAvailable = true
                 }
             )
-            try await self.until { devices.amounts[Self.resource].map { $0 == (3, 3) } ?? false }
+            try await eventually { devices.amounts[Self.resource].map { $0 == (3, 3) } ?? false }
             plugin.report([
                 TestDevicePlugin.device("a"), TestDevicePlugin.device("b", isHealthy: false),
                 TestDevicePlugin.device("c"),
             ])
-            try await self.until { devices.amounts[Self.resource].map { $0 == (3, 2) } ?? false }
+            try await eventually { devices.amounts[Self.resource].map { $0 == (3, 2) } ?? false }
 
             let resources = Self.resources(devices)
             let pod = Self.pod("one", count: 1)
@@ -119,14 +117,14 @@ import Wire
         defer { try? Files.removeTree(scratch) }
         try await self.withManager(scratch) { devices, plugin, group in
             plugin.state.withLock { $0.devices = [TestDevicePlugin.device("a")] }
-            let running = Task { try await plugin.run() }
-            try await self.until { Files.exists("\(scratch)/widget.sock") }
+            let server = try await plugin.listen()
+            let running = Task { try await server.run() }
             try await plugin.register(Self.resource)
-            try await self.until { devices.amounts[Self.resource]?.allocatable == 1 }
+            try await eventually { devices.amounts[Self.resource]?.allocatable == 1 }
             #expect(await Self.resources(devices).admit(Self.pod("one", count: 1)) == nil)
             running.cancel()
             _ = try? await running.value
-            try await self.until { devices.amounts[Self.resource].map { $0 == (1, 0) } ?? false }
+            try await eventually { devices.amounts[Self.resource].map { $0 == (1, 0) } ?? false }
             let refusal = await Self.resources(devices).admit(Self.pod("two", count: 1))
             #expect(refusal?.message.contains("no healthy devices present") == true)
         }
@@ -136,9 +134,10 @@ import Wire
             #expect(devices.amounts[Self.resource].map { $0 == (0, 0) } ?? false)
             #expect(await Self.resources(devices).admit(Self.pod("one", count: 1)) == nil)
             plugin.state.withLock { $0.devices = [TestDevicePlugin.device("a")] }
-            group.addTask { try await plugin.run() }
+            let server = try await plugin.listen()
+            group.addTask { try await server.run() }
             try await plugin.register(Self.resource)
-            try await self.until { devices.amounts[Self.resource]?.allocatable == 1 }
+            try await eventually { devices.amounts[Self.resource]?.allocatable == 1 }
             #expect(await Self.resources(devices).admit(Self.pod("two", count: 1)) != nil)
             await Self.resources(devices).releaseAll { _ in false }
             #expect(await Self.resources(devices).admit(Self.pod("two", count: 1)) == nil)

@@ -48,8 +48,8 @@ final class TestDevicePlugin: Sendable {
 
     private func note(_ call: String) { self.state.withLock { $0.calls.append(call) } }
 
-    /// Serves until cancelled.
-    func run() async throws {
+    /// Binds the socket, as a plugin must before it registers: the kubelet calls back only once.
+    func listen() async throws -> HTTPServer {
         let router = GRPCRouter()
         typealias Service = DevicePluginAPI.DevicePluginService
         router.registerServerStreaming(Service.listAndWatch) { _, _, writer in
@@ -89,7 +89,8 @@ final class TestDevicePlugin: Sendable {
             logger: Self.logger,
             handler: router
         )
-        try await server.run()
+        try await server.bind()
+        return server
     }
 
     /// Makes itself known to the kubelet once the kubelet is there.

@@ -3,6 +3,7 @@ import Glibc
 import Linux
 import Logging
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Kubelet
@@ -69,15 +70,8 @@ struct LogindSourceTests {
             kill(bus.processIdentifier, SIGKILL)
             bus.waitUntilExit()
         }
-        func until(_ condition: () -> Bool, _ step: () throws -> Void = {}) async throws -> Bool {
-            for _ in 0..<200 where !condition() {
-                try step()
-                try await ContinuousClock().sleep(for: .milliseconds(50))
-            }
-            return condition()
-        }
         // Who looks for the bus before it is there gives up.
-        try #require(try await until { Files.exists("\(scratch)/bus") })
+        try await eventually { Files.exists("\(scratch)/bus") }
         var source = LogindSource(delay: .zero, logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
         source.inhibitPath = "\(scratch)/inhibit"
         let heard = Mutex<[Bool]>([])
@@ -104,14 +98,17 @@ struct LogindSourceTests {
             process.waitUntilExit()
         }
         // Until somebody listens, nobody hears.
-        #expect(try await until({ heard.withLock { $0.first == false } }) { try emit(false) })
+        try await eventually {
+            try emit(false)
+            return heard.withLock { $0.first == false }
+        }
         try emit(true)
-        #expect(try await until { heard.withLock { $0.contains(true) } })
+        try await eventually { heard.withLock { $0.contains(true) } }
         // Let go, and taken again for the next shutdown.
-        #expect(try await until { log().hasSuffix("held\nreleased\nheld\n") })
+        try await eventually { log().hasSuffix("held\nreleased\nheld\n") }
         following.cancel()
         _ = try? await following.value
-        #expect(try await until { log().hasSuffix("held\nreleased\n") })
+        try await eventually { log().hasSuffix("held\nreleased\n") }
         let flags = String(decoding: try Files.read("\(scratch)/flags"), as: UTF8.self)
         #expect(flags.hasPrefix("--what=shutdown\n--mode=delay\n--who=kubelet\n"))
     }

@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import TestSupport
 import Testing
 import Wire
 
@@ -97,7 +98,9 @@ import Wire
             try await runtime.withPod("pod", [script], container: limit) { _, ids in
                 let status = try await runtime.waitForExit(ids[0])
                 #expect(status.exitCode == 137)
-                #expect(status.reason == "OOMKilled")
+                #expect(status.reason == "OOMKilled" || kind != .martlet)
+                // containerd hears of the kill by an event of its own, which may follow that of the end.
+                try await eventually { try await runtime.status(ids[0]).reason == "OOMKilled" }
             }
         }
     }

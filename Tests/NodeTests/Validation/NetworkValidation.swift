@@ -1,19 +1,18 @@
 import Linux
 import RPC
+import TestSupport
 import Testing
 import Wire
 
 /// The area "networking" of the public CRI validation suite.
 @Suite(asRoot, .serialized, .enabled("needs curl") { Files.exists("/usr/bin/curl") })
 struct NetworkValidation {
-    private static func fetch(_ url: String) async throws -> String? {
-        for _ in 0..<50 {
+    private static func fetch(_ url: String) async throws -> String {
+        try await eventualValue("\(url) must answer") {
             let child = Child(path: "/usr/bin/curl", arguments: ["-s", "-m", "2", url], environment: ["PATH=/usr/bin"])
-            let outcome = try child.run(silenceMilliseconds: 5_000)
-            if outcome.status == 0 { return String(decoding: outcome.output, as: UTF8.self) }
-            try await ContinuousClock().sleep(for: .milliseconds(50))
+            let outcome = try child.run(silenceMilliseconds: 60_000)
+            return outcome.status == 0 ? String(decoding: outcome.output, as: UTF8.self) : nil
         }
-        return nil
     }
 
     private static let server = "echo served > /tmp/page; exec /bin/busybox httpd -f -p 8080 -h /tmp"
@@ -46,8 +45,7 @@ struct NetworkValidation {
             try await runtime.withPod("pod", [Self.server, client]) { _, ids in
                 let status = try await runtime.waitForExit(ids[1])
                 #expect(status.exitCode == 0)
-                let log = try await runtime.log("pod", "c1", lines: 1)
-                #expect(log.contains("stdout F served"))
+                try await eventually { try runtime.log("pod", "c1").contains("stdout F served") }
             }
         }
     }

@@ -1,5 +1,6 @@
 import Linux
 import RPC
+import TestSupport
 import Wire
 
 /// The runtimes that have to answer alike.
@@ -74,11 +75,8 @@ extension CRIFixture {
         // A last line tells that the log is whole: who writes it may be behind.
         try await self.withPod(name, ["(\(script)) 2>&1; echo end"], sandbox: sandbox, container: container) { _, ids in
             let status = try await self.waitForExit(ids[0])
-            var lines: [String] = []
-            for _ in 0..<400 where lines.last != "end" {
-                lines = try self.log(name, "c0").map { String($0.dropFirst("stdout F ".count)) }
-                if lines.last != "end" { try await ContinuousClock().sleep(for: .milliseconds(10)) }
-            }
+            try await eventually { try self.log(name, "c0").last == "stdout F end" }
+            let lines = try self.log(name, "c0").map { String($0.dropFirst("stdout F ".count)) }
             result = (Array(lines.dropLast()), status)
         }
         return result

@@ -1,5 +1,6 @@
 import Store
 import Synchronization
+import TestSupport
 import Testing
 
 /// Clients that mean harm, against a real process. Whatever they do, a client on its own connection is served all
@@ -43,7 +44,7 @@ struct AttackTests {
                     try await attack.run(against: process.port) {
                         // The last is held until the neighbour has had enough of it.
                         guard rounds.didRun() == 3, !attack.isAnsweredByClosing else { return }
-                        try await Task.sleep(for: .seconds(3_600))
+                        try await untilCancelled()
                     }
                 }
             }

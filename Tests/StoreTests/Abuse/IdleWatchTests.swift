@@ -33,11 +33,16 @@ struct IdleWatchTests {
         for number in 0..<streamsCount {
             let (writer, reader) = try await GRPCClient(http: clients[number % clients.count])
                 .bidirectional(Etcd.WatchService.watch)
-            for watch in 0..<perStream {
-                let create = Etcd.WatchCreateRequest { $0.key = Self.key(number * perStream + watch) }
-                try await writer.write(Etcd.WatchRequest { $0.createRequest = create })
-                let response = try await reader.next()
-                #expect(response?.created == true && response?.canceled == false)
+            // Ten to a round trip.
+            for first in stride(from: number * perStream, to: (number + 1) * perStream, by: 10) {
+                for watch in first..<first + 10 {
+                    let create = Etcd.WatchCreateRequest { $0.key = Self.key(watch) }
+                    try await writer.write(Etcd.WatchRequest { $0.createRequest = create })
+                }
+                for _ in 0..<10 {
+                    let response = try await reader.next()
+                    #expect(response?.created == true && response?.canceled == false)
+                }
             }
             streams.append((writer, reader))
             _ = try await process.store.put([1], [1], expectedModRevision: nil)

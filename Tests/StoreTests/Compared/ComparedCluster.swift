@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestSupport
 
 /// One of the two clusters that are given the same commands.
 final class ComparedCluster: Sendable {
@@ -62,11 +63,9 @@ final class ComparedCluster: Sendable {
             case .follower: self.value("follower")
             }
         let etcdctl = Etcdctl(endpoint: endpoint)
-        var output = try await etcdctl.run(arguments: words, input: step.input)
-        let deadline = ContinuousClock.now + .seconds(20)
-        while step.isPatient, output.status != 0, ContinuousClock.now < deadline {
-            _ = try await blocking { usleep(200_000) }
-            output = try await etcdctl.run(arguments: words, input: step.input)
+        let output: Etcdctl.Output = try await eventualValue("\(step) must succeed") {
+            let output = try await etcdctl.run(arguments: words, input: step.input)
+            return step.isPatient && output.status != 0 ? nil : output
         }
         if let (name, after) = step.capture, let start = output.text.firstRange(of: after) {
             let rest = output.text[start.upperBound...].drop { $0 == " " }

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestSupport
 
 /// Three members of the distribution's etcd on the loopback.
 final class EtcdCluster: Sendable {
@@ -61,7 +62,7 @@ final class EtcdCluster: Sendable {
             "--listen-client-urls", "http://\(member.endpoint)",
             "--advertise-client-urls", "http://\(member.endpoint)",
             "--listen-peer-urls", member.peerURL, "--initial-advertise-peer-urls", member.peerURL,
-            "--initial-cluster", self.initialCluster,
+            "--initial-cluster", self.initialCluster, "--bcrypt-cost", "4",
         ]
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = FileHandle.nullDevice
@@ -69,9 +70,9 @@ final class EtcdCluster: Sendable {
         try process.run()
     }
 
-    /// Ends all members.
+    /// Kills all members: a leader that is asked to end waits for seconds to hand over to one that is gone.
     func stop() async {
-        for member in self.members { member.process.terminate() }
+        for member in self.members where member.process.isRunning { kill(member.process.processIdentifier, SIGKILL) }
         for member in self.members { _ = try? await blocking { member.process.waitUntilExit() } }
     }
 }

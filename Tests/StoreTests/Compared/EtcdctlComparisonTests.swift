@@ -13,7 +13,7 @@ struct EtcdctlComparisonTests {
     private static func withBoth(_ body: (_ ours: ComparedCluster, _ etcd: ComparedCluster) async throws -> Void)
         async throws
     {
-        try await StoreCluster(3).running { ours in
+        try await StoreCluster(3, flags: ["--bcrypt-cost", "4"]).running { ours in
             let etcd = try await EtcdCluster()
             try await ensuring(
                 {
@@ -81,13 +81,13 @@ struct EtcdctlComparisonTests {
         lines += try await watch.lines(4)
         watch.stop()
 
-        let granted = try await etcdctl.run("lease", "grant", "3").text.split(separator: " ")
+        let granted = try await etcdctl.run("lease", "grant", "9").text.split(separator: " ")
         let lease = String(granted.dropFirst().first ?? "")
         let alive = try etcdctl.start(["lease", "keep-alive", lease])
-        lines += try await alive.lines(2).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
+        lines += try await alive.lines(2).prefix(2).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
         _ = try await etcdctl.run("lease", "revoke", lease)
-        lines += try await alive.lines(1).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
-        alive.stop()
+        // It may have renewed the lease again meanwhile; it ends with the news of the revocation.
+        lines += try await alive.lines(.max).suffix(1).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
 
         let candidate = try etcdctl.start(["elect", "boss", "me"])
         lines += try await candidate.lines(2).suffix(1)

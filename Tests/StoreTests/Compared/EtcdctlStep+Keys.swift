@@ -91,8 +91,8 @@ extension EtcdctlStep {
     static let leases: [EtcdctlStep] = Self.list(
         Self.forms("lease", "grant", "300"),
         [
-            .run("lease", "grant", "300", capture: ("lease", "lease")), .run("lease", "grant", "0"),
-            .run("lease", "grant", "-5"), .run("lease", "grant", "9000000001"), .run("lease", "grant", "x"),
+            .run("lease", "grant", "300", capture: ("lease", "lease")),
+            .run("lease", "grant", "9000000001"), .run("lease", "grant", "x"),
             .run("lease", "grant"), .run("put", "l1", "v", "--lease={lease}"),
             .run("lease", "timetolive", "{lease}"), .run("lease", "timetolive", "{lease}", "--keys"),
         ],
@@ -107,6 +107,8 @@ extension EtcdctlStep {
             .run("lease", "revoke", "1234", "-w", "json", at: .leader), .run("lease", "revoke", "zz"),
             .run("lease", "timetolive", "{lease}"), .run("lock", "l1", "echo", "held"), .run("lock", "l1", "false"),
             .run("lock", "--ttl=5", "l1", "echo", "held"), .run("lock"), .run("elect"),
+            // Last, for the shortest lease lapses within seconds, and not at the same moment in both clusters.
+            .run("lease", "grant", "0"), .run("lease", "grant", "-5"),
         ]
     )
 }

@@ -9,9 +9,10 @@ struct EtcdctlText: Sendable {
         (#"client-[0-9a-f]{8}(-[0-9a-f]{4,12}){4}"#, "CLIENT"),
         (#""ts":("[^"]*"|[\d.]+)"#, #""ts":T"#),
         (#""took":("[^"]*"|[\d.e-]+)"#, #""took":T"#),
-        // Short ones are filled up with spaces.
-        (#" *\b[0-9a-f]{12,16}\b"#, " ID"),
-        (#"\b\d{16,20}\b"#, "NUMBER"),
+        // Hexadecimal or decimal, which cannot always be told apart. Short ones are filled up with spaces.
+        (#" *\b([0-9a-f]{12,16}|\d{17,20})\b"#, " ID"),
+        // The remainder of a lease of 300 seconds.
+        (#"("ttl":|"TTL" : )2\d\d\b"#, "$1REMAINDER"),
         (#"\b3\.(5\.21|4\.\d+)\b"#, "VERSION"),
         (#"\b\d+(\.\d+)?(µs|ms|s)\b"#, "DURATION"),
         (#"\d+(\.\d+)? ?[kM]?B\b"#, "SIZE"),
@@ -48,7 +49,7 @@ struct EtcdctlText: Sendable {
             return Self.sorted(Self.replace(#" +"#, in: text, by: ""))
         case .numbers:
             text = Self.replace(#"(true|false)\b"#, in: text, by: "FLAG")
-            text = Self.replace(#"\b(\d+|[0-9a-f]{7,8})\b"#, in: text, by: "N")
+            text = Self.replace(#"\b(\d+|[0-9a-f]{3,8})\b"#, in: text, by: "N")
             text = Self.replace(#"-+"#, in: text, by: "-")
             return Self.sorted(Self.replace(#" +"#, in: text, by: " "))
         }

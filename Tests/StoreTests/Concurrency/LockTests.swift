@@ -1,5 +1,6 @@
 import RPC
 import Store
+import TestSupport
 import Testing
 import Wire
 
@@ -39,7 +40,7 @@ import Wire
     }
 
     private static func waitForLine(_ client: GRPCClient, count: Int) async throws {
-        while try await Self.line(client).count != count { await Task.yield() }
+        try await eventually { try await Self.line(client).count == count }
     }
 
     @Test(arguments: EtcdKind.available) func passesFromOneToTheNextInOrder(_ kind: EtcdKind) async throws {
@@ -98,7 +99,9 @@ import Wire
                     timeout: .milliseconds(300)
                 )
             }
-            #expect(error?.code == .deadlineExceeded)
+            // etcd's own timer may fire before the client's, and it has no code for that.
+            let isToldByEtcd = kind == .etcd34 && error?.code == .unknown
+            #expect(error?.code == .deadlineExceeded || isToldByEtcd)
             try await Self.waitForLine(client, count: 1)
         }
     }
@@ -135,10 +138,10 @@ import Wire
                 async let second = Self.lock(client, lease: 0)
                 try await Self.waitForLine(client, count: 2)
                 for _ in 0..<10 {
-                    while clock.sleeperCount == 0 { await Task.yield() }
+                    try await eventually { clock.sleeperCount > 0 }
                     clock.advance(by: .seconds(20))
                 }
-                while clock.sleeperCount == 0 { await Task.yield() }
+                try await eventually { clock.sleeperCount > 0 }
                 // A lease that lapsed would be revoked after this: the write wakes the thread that does it, and the
                 // list waits for that.
                 _ = try await member.put([1], [1])

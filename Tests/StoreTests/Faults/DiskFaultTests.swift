@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 
 /// Three members, real processes, one of which has a disk that is slow or broken.

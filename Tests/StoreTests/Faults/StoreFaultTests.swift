@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 
 /// Three members, real processes, on lines and disks that fail while clients write.

@@ -66,10 +66,10 @@ final class HistoryClients: Sendable {
                 } else {
                     try await self.swap(key, known, client)
                 }
-                _ = try await blocking { usleep(2_000) }
+                try await Task.sleep(for: .milliseconds(2))
             } catch is StoreError {
                 // The member is down or has no leader. Few operations are to be left open, or checking takes long.
-                _ = try await blocking { usleep(100_000) }
+                try await Task.sleep(for: .milliseconds(100))
             }
         }
         await client.shutdown()

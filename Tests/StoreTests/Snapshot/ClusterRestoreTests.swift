@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 
 /// Whole clusters made from one snapshot, of ours and of etcd.
