@@ -7,7 +7,7 @@ struct CertificateRenewalTests {
     @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nobodyNoticesARenewal() throws {
         let output = try IsolatedMachine.run(
             """
-            echo "== up"; timeout 100 $M up $F --certificate-validity-seconds 12 --detach --sample >/dev/null
+            echo "== up"; timeout 100 $M up $F --certificate-validity-seconds 24 --detach --sample >/dev/null
             echo "status $?"
             k create configmap seen >/dev/null
             kubectl get configmap seen --watch -o jsonpath='{.data.n}{"\\n"}' >$D/watch 2>&1 &

@@ -31,10 +31,10 @@ struct ClusterLifeTests {
             groups=$(sed -nE 's|.*/(martlet[^/]*)-system$|\\1|p' /proc/$pid/cgroup | head -n 1)
             echo "== again"; timeout 100 $M up $F --detach --sample; echo "status $?"
             echo "== host port"; k run port --image=martlet.local/hello:1 --overrides='\(Self.hostPort)'
-            k wait --for=condition=Ready pod/port --timeout=30s; curl -s -m 5 192.0.2.1:8088
+            k wait --for=condition=Ready pod/port --timeout=120s; eventually curl -s -m 5 192.0.2.1:8088
             echo "== kill"
-            kill -9 $(cat $D/state/martlet.pid)
-            answers=$(for n in $(seq 30); do curl -s -m 2 192.0.2.1:30080; done | sort -u | wc -l); echo "$answers"
+            kill -9 $(cat $D/state/martlet.pid); until_true flock -n $D/state/martlet.pid true
+            answers=$(for n in $(seq 30); do curl -s -m 20 192.0.2.1:30080; done | sort -u | wc -l); echo "$answers"
             echo "== adopt"; timeout 100 $M up $F --detach --sample; echo "status $?"
             echo "== refused"; grep -c forbidden $D/state/martlet.log
             echo "== reset"; timeout 60 $M reset $F; echo "status $?"

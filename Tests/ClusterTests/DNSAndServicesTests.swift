@@ -27,8 +27,9 @@ struct DNSAndServicesTests {
                 - sh
                 - -c
                 - |
-                  for n in 1 2 3 4 5 6 7 8 9; do nslookup each | grep -q 10.244 && break; sleep 1; done
-                  echo addresses $(nslookup each.default.svc.cluster.local | grep -c "Address: 10.244")
+                  addresses() { nslookup each.default.svc.cluster.local | grep -c "Address: 10.244"; }
+                  for n in $(seq 40); do [ $(addresses) = 3 ] && break; sleep 1; done
+                  echo addresses $(addresses)
                   echo replicas $(for n in $(seq 40); do wget -qO- http://hello; done | sort -u | wc -l)
                   nslookup nowhere.default.svc.cluster.local | grep -o NXDOMAIN | head -1
                   ls /var/run/secrets/kubernetes.io/serviceaccount
@@ -43,8 +44,8 @@ struct DNSAndServicesTests {
             sed -i 's/seq 40/busybox seq 40/; s/sort -u/busybox sort -u/; s/wc -l/busybox wc -l/; \
             s/grep /busybox grep /g; s/head -1/busybox head -1/' $D/pod.yaml
             k apply -f $D/pod.yaml >/dev/null
-            k wait --for=jsonpath='{.status.phase}'=Succeeded pod/client --timeout=60s >/dev/null
-            k wait --for=condition=Ready pod/port --timeout=60s >/dev/null
+            k wait --for=jsonpath='{.status.phase}'=Succeeded pod/client --timeout=120s >/dev/null
+            k wait --for=condition=Ready pod/port --timeout=120s >/dev/null
             echo "== client"; k logs client
             \(Self.damage)
             echo "== back"
@@ -60,8 +61,9 @@ struct DNSAndServicesTests {
             back k get -n kube-system service/kube-dns endpointslice/kube-dns \
                 configmap/extension-apiserver-authentication
             back k get -n kube-node-lease lease/$node
+            back grep -x 1 /proc/sys/net/ipv4/ip_forward
             sysctl -n net.ipv4.ip_forward net.ipv4.conf.all.route_localnet
-            [ "$pods" = "$(shown)" ] && echo same pods
+            same() { [ "$pods" = "$(shown)" ]; }; until_true same && echo same pods
             """
         )
         #expect(output["back"] == "1\n1\nsame pods", "\(output["back"] ?? "")")

@@ -9,7 +9,7 @@ struct DebugTests {
             timeout 100 $M up $F --detach --sample >/dev/null
             image=martlet.local/hello:1
             k run pod --image=$image --command -- sh -c 'while true; do sleep 1; done' >/dev/null
-            k wait --for=condition=Ready pod/pod --timeout=30s >/dev/null
+            k wait --for=condition=Ready pod/pod --timeout=120s >/dev/null
             state() { k get pod pod -o jsonpath="{.status.ephemeralContainerStatuses[?(@.name=='$1')].state.$2}"; }
             ended() { state $1 terminated | grep -q exitCode; }
             echo "== target"
@@ -22,9 +22,10 @@ struct DebugTests {
             k get pod pod -o jsonpath='{.status.ephemeralContainerStatuses[*].name}'; echo
             echo "== describe"
             ages() { sed -E "s/ [0-9ms]+( \\(x[0-9]+ over [0-9ms]+\\))? +(kubelet|default-scheduler)/ AGE \\2/"; }
-            diff <(k describe pod pod | ages) <($MCTL describe pod pod | ages) && echo same
+            alike() { diff <(k describe pod pod | ages) <($MCTL describe pod pod | ages); }
+            eventually alike && echo same
             echo "== attach"
-            (sleep 2; echo typed; sleep 0.5) | timeout 40 kubectl debug pod -i --quiet --image=$image -c talk \
+            echo typed | timeout 120 kubectl debug pod -i --quiet --image=$image -c talk \
                 -- sh -c 'read x; echo got $x' 2>/dev/null
             echo "== refused"
             k patch pod pod --subresource=ephemeralcontainers \
@@ -37,13 +38,13 @@ struct DebugTests {
             echo "== copy"
             k debug pod --copy-to=copy --set-image='*='$image --share-processes=false >/dev/null
             k debug pod --copy-to=more --image=$image -c extra -- sh -c 'exit 0' >/dev/null
-            k wait --for=condition=Ready pod/copy --timeout=30s
+            k wait --for=condition=Ready pod/copy --timeout=120s
             k get pod more -o jsonpath='{.spec.containers[*].name}'; echo
             echo "== node"
             node=$(k get nodes -o jsonpath='{.items[0].metadata.name}')
             k debug node/$node --image=$image -- sh -c 'busybox ls /host/etc/hostname' >/dev/null
             name=$(k get pods -o name | grep node-debugger)
-            k wait --for=jsonpath='{.status.phase}'=Succeeded $name --timeout=30s >/dev/null; k logs $name | head -1
+            k wait --for=jsonpath='{.status.phase}'=Succeeded $name --timeout=120s >/dev/null; k logs $name | head -1
             """
         )
         let expected = [

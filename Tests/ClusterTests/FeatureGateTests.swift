@@ -21,7 +21,7 @@ struct FeatureGateTests {
                 resources: {requests: {cpu: 100m, memory: 32Mi}, limits: {cpu: 200m, memory: 64Mi}}
                 volumeMounts: [{name: tools, mountPath: /tools}, {name: own, mountPath: /own}]
             YAML
-            k apply -f $D/pod.yaml; k wait --for=condition=Ready pod/p --timeout=60s
+            k apply -f $D/pod.yaml; k wait --for=condition=Ready pod/p --timeout=120s
             echo "== users"
             k exec p -- sh -c 'id -u; read inside outside count </proc/self/uid_map
                 [ $outside -gt 0 ] && echo $inside $count; echo x > /own/x && echo written'

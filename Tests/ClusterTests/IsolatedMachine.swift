@@ -37,8 +37,9 @@ enum IsolatedMachine {
     /// Runs a script that prints sections, each after a line `== name`; returns them by name.
     ///
     /// `$M` is martlet, `$MCTL` mctl, `$F` its flags for a cluster of the script's own, `$D` a directory that
-    /// is removed at the end.
-    static func run(_ script: String, limitSeconds: Int = 240) throws -> [String: String] {
+    /// is removed at the end. `until_true COMMAND` repeats a command until it succeeds; `eventually COMMAND` also
+    /// prints the output of the last try. Time limits only end a script that fails, and are generous.
+    static func run(_ script: String) throws -> [String: String] {
         let directory = "/tmp/martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         let prelude = """
             export PATH=$PATH:/usr/sbin:/sbin
@@ -50,16 +51,22 @@ enum IsolatedMachine {
             ip link set lo up
             ip link add up0 type veth peer name up1 && ip link set up1 up
             ip addr add 192.0.2.1/24 dev up0 && ip link set up0 up && ip route add default via 192.0.2.2
-            k() { timeout 60 kubectl "$@" 2>&1; }
+            k() { timeout 150 kubectl "$@" 2>&1; }
             until_true() {
-                local n; for n in $(seq 300); do "$@" >/dev/null 2>&1 && return 0; sleep 0.1; done; return 1
+                local deadline=$((SECONDS + 120))
+                until "$@" >/dev/null 2>&1; do [ $SECONDS -lt $deadline ] || return 1; sleep 0.1; done
+            }
+            capture() { captured=$("$@" 2>&1); }
+            eventually() {
+                until_true capture "$@"; local status=$?
+                [ -z "$captured" ] || echo "$captured"; return $status
             }
 
             """
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/timeout")
         process.arguments = [
-            "-k", "5", "\(limitSeconds)", "unshare", "-mnpui", "--fork", "--mount-proc", "--kill-child", "bash", "-s",
+            "-k", "5", "900", "unshare", "-mnpui", "--fork", "--mount-proc", "--kill-child", "bash", "-s",
         ]
         let input = Pipe()
         let output = Pipe()

@@ -19,7 +19,15 @@ enum KubectlScript {
               terminationGracePeriodSeconds: 1
               containers: [{name: c, image: "martlet.local/hello:1"}]
         YAML
-        k apply -f $D/web.yaml >/dev/null
+        # The controller has nothing left to write. `rollout status` returns earlier where replicas are to go.
+        settled() {
+            local versions='{.metadata.generation} {.status.observedGeneration} {.spec.replicas}'
+            local counts='{.status.replicas} {.status.updatedReplicas} {.status.availableReplicas}'
+            k get deploy web -o jsonpath="$versions $counts {.metadata.annotations}" |
+                grep -E '^([0-9]+) \\1 ([0-9]+) \\2 \\2 \\2 .*/revision'
+        }
+        settle() { until_true settled || echo "not settled"; }
+        k apply -f $D/web.yaml >/dev/null; settle
         node=$(k get nodes -o jsonpath='{.items[0].metadata.name}')
 
         """

@@ -19,17 +19,17 @@ struct KubectlTests {
             \(Self.objects)
             YAML
             echo "== apply"; k apply -f $D/objects.yaml
-            echo "== wait"; k wait --for=condition=Ready pod/reader --timeout=30s
+            echo "== wait"; k wait --for=condition=Ready pod/reader --timeout=120s
             # What the node controller does while a node is silent.
             echo "== overwritten"; pod=$(k get pods -l app=hello -o name | head -1)
             k patch $pod --subresource=status -p '\(Self.notReady)' | cut -d' ' -f2-
-            k wait --for=condition=Ready $pod --timeout=15s | cut -d' ' -f2-
+            k wait --for=condition=Ready $pod --timeout=45s | cut -d' ' -f2-
             served() { [ $(k get endpoints hello -o jsonpath='{.subsets[*].addresses[*].ip}' | wc -w) = 3 ]; }
             until_true served && echo served
-            echo "== logs"; k logs reader
+            echo "== logs"; logged() { k logs reader | grep .; }; eventually logged
             echo "== rollout"
-            k set env deploy/hello X=1; k rollout status deploy/hello --timeout=60s | tail -1
-            k rollout undo deploy/hello; k rollout status deploy/hello --timeout=60s | tail -1
+            k set env deploy/hello X=1; k rollout status deploy/hello --timeout=120s | tail -1
+            k rollout undo deploy/hello; k rollout status deploy/hello --timeout=120s | tail -1
             echo "== history"
             diff <(k rollout history deploy/hello) <($MCTL rollout history deploy/hello) && echo same
             diff <(k rollout history deploy/hello --revision=2) <($MCTL rollout history deploy/hello --revision=2) \
@@ -37,18 +37,20 @@ struct KubectlTests {
             echo "== describe"
             from='(deployment-controller|kubelet|default-scheduler)'
             ages() { sed -E "s/ [0-9ms]+( \\(x[0-9]+ over [0-9ms]+\\))? +$from/ AGE \\2/; s/ [0-9ms]+$/ AGE/"; }
+            # Events, leases and pods that end may change between the two looks.
+            alike() { diff <(k describe $1 | ages) <($MCTL describe $1 | ages); }
             for object in "deploy hello" "service hello" "pod reader" "$(k get nodes -o name)"; do
-                diff <(k describe $object | ages) <($MCTL describe $object | ages) && echo same
+                eventually alike "$object" && echo same
             done
             echo "== no reader"; $MCTL get nodes 2>&1 >/dev/full; echo "status $?"
-            echo "== scale"; k scale deploy hello --replicas=1; k rollout status deploy/hello --timeout=60s | tail -1
+            echo "== scale"; k scale deploy hello --replicas=1; k rollout status deploy/hello --timeout=120s | tail -1
             echo "== label"; k label pod reader colour=blue; k get pods -l colour=blue -o name
             echo "== refused"; k run broken --image=x --overrides='\(Self.missingVolume)'
             echo "== back-off"
             path='{.status.containerStatuses[0].state.waiting.reason}'
             back_off() { k get pod crash -o jsonpath="$path" | grep CrashLoop; }
-            until_true back_off; back_off
-            echo "== delete"; k delete deploy hello --cascade=foreground --timeout=60s
+            eventually back_off
+            echo "== delete"; k delete deploy hello --cascade=foreground --timeout=120s
             k get deploy,rs
             """
         )
@@ -80,7 +82,8 @@ struct KubectlTests {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach >/dev/null
-            e() { timeout 10 etcdctl --endpoints https://127.0.0.1:2379 --cacert $D/data/pki/etcd/ca.crt \
+            e() { etcdctl --dial-timeout 60s --command-timeout 60s \
+                --endpoints https://127.0.0.1:2379 --cacert $D/data/pki/etcd/ca.crt \
                 --cert $D/data/pki/etcd/client.crt --key $D/data/pki/etcd/client.key "$@" 2>&1; }
             echo "== put"; e put a b; e get a
             echo "== status"; e endpoint status -w json | grep -c '"leader"'
@@ -127,7 +130,7 @@ struct KubectlTests {
             - {name: NUMBER, valueFrom: {configMapKeyRef: {name: settings, key: number}}}
             - {name: PASSWORD, valueFrom: {secretKeyRef: {name: login, key: password}}}
             volumeMounts: [{name: settings, mountPath: /settings}, {name: scratch, mountPath: /scratch}]
-            readinessProbe: {exec: {command: [cat, /settings/file]}, periodSeconds: 1}
+            readinessProbe: {exec: {command: [cat, /settings/file]}, periodSeconds: 1, timeoutSeconds: 60}
           volumes:
           - {name: settings, configMap: {name: settings}}
           - {name: scratch, emptyDir: {}}

@@ -14,9 +14,8 @@ struct KubectlWritingTests {
                 old=$(k get deploy web -o jsonpath='{.metadata.uid}')
                 k replace --force -f $D/two.yaml
                 [ "$(k get deploy web -o jsonpath='{.metadata.uid}')" != "$old" ] && echo "another uid"
-                k replace -f $D/web.yaml
-                # kubectl says "no change" only if the controller writes no status between its read and its patch.
-                k rollout status deploy/web --timeout=60s >/dev/null
+                # A status written between kubectl's read and its write is a conflict to `replace`, a change to `patch`.
+                settle; k replace -f $D/web.yaml; settle
                 echo "== patch"
                 k patch deploy web --type=merge -p '{"metadata":{"labels":{"a":"b"}}}'
                 k patch deploy web --type=merge -p '{"metadata":{"labels":{"a":"b"}}}'
@@ -27,15 +26,16 @@ struct KubectlWritingTests {
                     -p '{"spec":{"template":{"spec":{"containers":[{"name":"c","env":[{"name":"A","value":"b"}]}]}}}}'
                 k get deploy web -o jsonpath='{.spec.template.spec.containers[*].image} {..env}'; echo
                 k patch deploy web --subresource=scale --type=merge -p '{"spec":{"replicas":2}}'
+                settle
                 k patch deploy web --subresource=status --type=merge -p '{"status":{"collisionCount":3},"spec":null}'
                 k get deploy web --subresource=status -o jsonpath='{.status.collisionCount} {.spec.replicas}'; echo
                 k get deploy web --subresource=scale -o jsonpath='{.kind} {.spec.replicas} {.status.selector}'; echo
                 echo "== watch"
-                k wait --for=jsonpath='{.status.readyReplicas}'=2 deploy/web --timeout=40s
-                k wait --for=delete pod/none --timeout=5s; k wait --for=create deploy/web --timeout=5s
+                k wait --for=jsonpath='{.status.readyReplicas}'=2 deploy/web --timeout=120s
+                k wait --for=delete pod/none --timeout=120s; k wait --for=create deploy/web --timeout=120s
                 k wait --for=condition=Progressing=False deploy/web --timeout=1s | head -1
-                timeout 20 kubectl get configmap -l pick=me --watch -o json > $D/watched & watch=$!
-                timeout 20 kubectl get configmap -l pick=me --watch --output-watch-events --no-headers > $D/events &
+                timeout 120 kubectl get configmap -l pick=me --watch -o json > $D/watched & watch=$!
+                timeout 120 kubectl get configmap -l pick=me --watch --output-watch-events --no-headers > $D/events &
                 events=$!
                 k create configmap late --from-literal=a=b; k label configmap late pick=me
                 until_true grep -q late $D/watched; until_true grep -q late $D/events; k delete configmap late
@@ -46,7 +46,7 @@ struct KubectlWritingTests {
                 k label deploy web tier-; k label deploy web 'bad key=1' | cut -c1-60
                 k annotate deploy web note=one; k annotate deploy web note=two --overwrite
                 k annotate deploy web --list | grep note; k annotate deploy web note-
-                echo "== edit"
+                echo "== edit"; export TMPDIR=$D
                 EDITOR='sed -i s/replicas:.*/replicas:\\ 1/' k edit deploy web; EDITOR=true k edit deploy web
                 EDITOR='sed -i s/replicas:.*/replicas:\\ -1/' k edit deploy web | sed 's,/tmp/.*yaml,FILE,'
                 echo "== kustomize"

@@ -21,6 +21,8 @@ struct KubeletServerTests {
             k create clusterrole proxy --verb='*' --resource=nodes/proxy,nodes/log >/dev/null
             k create clusterrolebinding reader --clusterrole=metrics --serviceaccount=default:reader >/dev/null
             k create clusterrolebinding owner --clusterrole=proxy --serviceaccount=default:owner >/dev/null
+            # The kubelet remembers a refusal.
+            until_true k auth can-i get nodes --subresource=proxy --as=system:serviceaccount:default:owner
             ask() { curl -sk -m 20 -w ' %{http_code}\\n' "$@"; }
             kubelet=https://127.0.0.1:10250
             code() { ask -o /dev/null "$@"; }
@@ -113,7 +115,7 @@ struct KubeletServerTests {
           - name: c
             image: martlet.local/hello:1
             command: [busybox, sh, -c, "while true; do busybox sleep 1; done"]
-            livenessProbe: {exec: {command: [busybox, "true"]}, periodSeconds: 1}
-            readinessProbe: {exec: {command: [busybox, "false"]}, periodSeconds: 1}
+            livenessProbe: {exec: {command: [busybox, "true"]}, periodSeconds: 1, timeoutSeconds: 60}
+            readinessProbe: {exec: {command: [busybox, "false"]}, periodSeconds: 1, timeoutSeconds: 60}
         """
 }

@@ -9,7 +9,7 @@ struct MctlDebugTests {
                 cat > $D/rich.yaml <<'YAML'
                 \(Self.rich)
                 YAML
-                k apply -f $D/rich.yaml >/dev/null; k wait --for=condition=Ready pod/rich --timeout=30s >/dev/null
+                k apply -f $D/rich.yaml >/dev/null; k wait --for=condition=Ready pod/rich --timeout=120s >/dev/null
                 printf '{"env":[{"name":"X","value":"y"}],"securityContext":{"runAsUser":0}}' > $D/custom.json
                 cat > $D/spec.py <<'PY'
                 \(Self.spec)
@@ -24,6 +24,8 @@ struct MctlDebugTests {
                     echo "$*: status $s1 and $s2"; diff $D/out1 $D/out2; diff $D/err1 $D/err2
                 }
                 made() { kubectl get $1 -o json | python3 $D/spec.py $2; }
+                # Only the specs of the copies are compared: they need not run.
+                k cordon $node >/dev/null
                 echo "== copies"
                 for profile in legacy general baseline netadmin restricted sysadmin; do
                     both rich --copy-to=@-$profile --profile=$profile --image=$image -c d --env=A=b -- sh -c 'exit 0'
@@ -54,7 +56,7 @@ struct MctlDebugTests {
                 echo "== attached"
                 for program in kubectl $MCTL; do
                     for words in 'read x; echo got $x' 'read x; sleep 1; echo slow $x'; do
-                        (sleep 3; echo typed; sleep 1) | timeout 40 $program debug rich -i --quiet --profile=general \\
+                        echo typed | timeout 120 $program debug rich -i --quiet --profile=general \\
                             --image=$image -- sh -c "$words" 2>/dev/null
                         echo "status $?"
                     done
@@ -79,8 +81,7 @@ struct MctlDebugTests {
                 try debug rich --attach --copy-to=x -- ls
                 try debug node/none --image=a
                 echo $tried
-                """,
-            limitSeconds: 300
+                """
         )
         #expect(
             output["copies"] == """
@@ -109,9 +110,9 @@ struct MctlDebugTests {
             image: martlet.local/hello:1
             command: [sh, -c, "while true; do sleep 1; done"]
             args: [x]
-            livenessProbe: {exec: {command: [busybox, "true"]}}
-            readinessProbe: {exec: {command: [busybox, "true"]}}
-            startupProbe: {exec: {command: [busybox, "true"]}}
+            livenessProbe: {exec: {command: [busybox, "true"]}, timeoutSeconds: 60}
+            readinessProbe: {exec: {command: [busybox, "true"]}, timeoutSeconds: 60}
+            startupProbe: {exec: {command: [busybox, "true"]}, periodSeconds: 1, timeoutSeconds: 60}
             securityContext: {capabilities: {add: [CHOWN]}}
         """
 

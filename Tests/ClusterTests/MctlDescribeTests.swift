@@ -14,9 +14,9 @@ struct MctlDescribeTests {
             compare() { diff <(k describe $1) <($MCTL describe $1 2>&1); }
             objects=$(k get -f \(kinds) -o name)
             echo "== count"; wc -w <<< "$objects"
-            # Twice, for a controller may write between the two looks.
-            echo "== differences"; for object in $objects; do compare $object >/dev/null || compare $object; done
-            echo "== port"; timeout 9 $MCTL proxy --port 99999 2>&1
+            # A controller may write between the two looks.
+            echo "== differences"; for object in $objects; do eventually compare $object; done
+            echo "== port"; timeout 120 $MCTL proxy --port 99999 2>&1
             """
         )
         #expect(output["count"] == "20", "\(output[""] ?? "")")

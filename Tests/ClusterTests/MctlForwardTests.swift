@@ -38,15 +38,18 @@ struct MctlForwardTests {
             cat > $D/pods.yaml <<'YAML'
             \(Self.pods)
             YAML
-            k apply -f $D/pods.yaml >/dev/null; k wait --for=condition=Ready pod/served --timeout=30s >/dev/null
+            k apply -f $D/pods.yaml >/dev/null; k wait --for=condition=Ready pod/served --timeout=120s >/dev/null
+            until_true listens served
+            # Every port is announced, which for ::1 comes last.
+            forwards() { [ $(grep -cF 'Forwarding from [::1]' $1) -ge ${ports:-1} ]; }
             # Forwards by either program with the same arguments, sends a line through the first port, and interrupts.
             forward() {
                 for program in kubectl $MCTL; do
                     log=$D/log.${program##*/}; rm -f $log
-                    timeout 20 $program port-forward "$@" >$log 2>&1 & pid=$!
-                    until_true grep -q 'Forwarding from' $log
+                    timeout 120 $program port-forward "$@" >$log 2>&1 & pid=$!
+                    until_true forwards $log
                     port=$(grep -oE 'from 127.0.0.1:[0-9]+' $log | head -1 | cut -d: -f2)
-                    echo "$(echo hello | timeout 5 busybox nc 127.0.0.1 ${port:-1})" >>$log
+                    echo "$(echo hello | timeout 60 busybox nc 127.0.0.1 ${port:-1})" >>$log
                     # timeout itself takes no interrupt where the shell has begun it in the background.
                     kill -INT $(cat /proc/$pid/task/$pid/children); wait $pid; echo "status $?" >>$log
                     [ "$chosen" ] && sed -i "s/$port/PORT/" $log
@@ -56,10 +59,10 @@ struct MctlForwardTests {
             # Whoever runs the tests may have had signals ignored, which programs inherit: nobody ignores this one.
             end() { kill -KILL $(cat /proc/$1/task/$1/children) $1; wait $1; } 2>/dev/null
             take() {
-                python3 -c "import socket,time
+                python3 -c "import signal,socket
             for f, a in ((socket.AF_INET, '127.0.0.1'), (socket.AF_INET6, '::1')):
                 s = socket.socket(f); s.bind((a, $1)); s.listen(); globals()['s' + a] = s
-            print('taken', flush=True); time.sleep(60)" >$D/taken & taken=$!
+            print('taken', flush=True); signal.pause()" >$D/taken & taken=$!
                 until_true grep -q taken $D/taken
             }
 
@@ -69,8 +72,8 @@ struct MctlForwardTests {
         let output = try IsolatedMachine.run(
             Self.start + """
                 echo "== pod"; forward pod/served 18080:8080
-                echo "== name"; forward served 18080:echo 18081:8080
-                echo "== service"; forward svc/served 18080:web 18081:81
+                echo "== name"; ports=2 forward served 18080:echo 18081:8080
+                echo "== service"; ports=2 forward svc/served 18080:web 18081:81
                 echo "== headless"; forward svc/headless 8080
                 echo "== address"; forward --address 127.0.0.1,localhost,192.0.2.1 served 18080:8080
                 echo "== chosen"; chosen=1 forward served :8080
@@ -96,9 +99,9 @@ struct MctlForwardTests {
                 echo "== lost"
                 for program in kubectl $MCTL; do
                     rm -f $D/out
-                    timeout 20 $program port-forward served 18080:81 >$D/out 2>$D/err & pid=$!
-                    until_true grep -q 'Forwarding from' $D/out
-                    echo hello | timeout 5 busybox nc 127.0.0.1 18080 >/dev/null
+                    timeout 120 $program port-forward served 18080:81 >$D/out 2>$D/err & pid=$!
+                    until_true forwards $D/out
+                    echo hello | timeout 60 busybox nc 127.0.0.1 18080 >/dev/null
                     wait $pid; echo "status $?"
                     cat $D/out
                     sed -E 's/^E[0-9]{4} .*\\] //; s/[0-9a-f]{64}/ID/g; s#/[^"]*/netns[^"]*#PATH#' $D/err
@@ -189,8 +192,7 @@ struct MctlForwardTests {
                 echo "== refused"
                 try cp; try cp a; try cp a b; try cp a:b c:d; try cp :a b; try cp a/b/c:d e; try cp "" a:b; try cp a: b
                 echo $tried
-                """,
-            limitSeconds: 300
+                """
         )
         let expected = [
             "to": "0 0 0 0 0 1 1 1\n11",
@@ -235,10 +237,11 @@ struct MctlForwardTests {
                     get $p/api/v1/namespaces/default/pods/pod/exec; get -X POST $p/api/v1/namespaces -d '{}'
                     get -H 'Content-Type: application/json' $p/api/v1/namespaces/default/configmaps \\
                         -d "{\\"metadata\\":{\\"name\\":\\"made-$number\\"}}" | grep -c made
-                    curl -sN -m 3 "$p/api/v1/namespaces/default/pods?watch=1" | head -1 | cut -c1-20
+                    head -1 <(curl -sN -m 120 "$p/api/v1/namespaces/default/pods?watch=1") | cut -c1-20
                     get $p/api/v1/namespaces/default/pods/http:served:9/proxy/ | cut -c1-40
-                    timeout 20 kubectl --server $p port-forward pod/served 18080:8080 >$D/pf & pf=$!
-                    until_true grep -q Forwarding $D/pf; echo through | timeout 5 busybox nc 127.0.0.1 18080; end $pf
+                    rm -f $D/pf
+                    timeout 120 kubectl --server $p port-forward pod/served 18080:8080 >$D/pf & pf=$!
+                    until_true grep -q Forwarding $D/pf; echo through | timeout 60 busybox nc 127.0.0.1 18080; end $pf
                 }
                 prefixed() {
                     get $p/custom/version; get $p/version; get $p/static/a.txt; get $p/static/; get $p/static/sub/
@@ -249,8 +252,8 @@ struct MctlForwardTests {
                 echo "== prefixed"
                 flags=(--api-prefix=/custom/ --www=$D/www --reject-methods=DELETE --accept-paths='^/version,^/api')
                 ask prefixed
-                echo "== socket"
-                timeout 30 $MCTL proxy -u $D/socket >$D/log & pid=$!
+                echo "== socket"; rm $D/log
+                timeout 120 $MCTL proxy -u $D/socket >$D/log & pid=$!
                 until_true grep -q Starting $D/log; sed "s#$D##" $D/log; stat -c %a $D/socket
                 curl -s --unix-socket $D/socket http://localhost/healthz; echo; end $pid
                 echo "== refused"

@@ -7,10 +7,10 @@ struct MctlStreamTests {
     static let start =
         StreamTests.start + """
             m() { timeout 60 $MCTL "$@" 2>&1; }
-            normal() { sed -E -i 's/kubectl/mctl/g; s/[0-9a-f]{64}/ID/g' "$@"; }
+            normal() { sed -E -i 's/kubectl/mctl/g; s/[0-9a-f]{64}/ID/g; /websocket: close sent/d' "$@"; }
             try() {
-                timeout 30 kubectl "$@" </dev/null >$D/out1 2>$D/err1; s1=$?
-                timeout 30 $MCTL "$@" </dev/null >$D/out2 2>$D/err2; s2=$?
+                timeout 120 kubectl "$@" </dev/null >$D/out1 2>$D/err1; s1=$?
+                timeout 120 $MCTL "$@" </dev/null >$D/out2 2>$D/err2; s2=$?
                 normal $D/out1 $D/err1 $D/out2 $D/err2
                 tried="$tried $s1"
                 cmp -s $D/out1 $D/out2 && cmp -s $D/err1 $D/err2 && [ $s1 = $s2 ] && return
@@ -29,8 +29,8 @@ struct MctlStreamTests {
                 k run done --image=martlet.local/hello:1 --restart=Never --command -- sh -c 'exit 0' >/dev/null
                 k create service clusterip bare --tcp=80 >/dev/null
                 k patch svc bare --type=json -p '[{"op":"remove","path":"/spec/selector"}]' >/dev/null
-                k wait --for=jsonpath='{.status.phase}'=Succeeded pod/done --timeout=30s >/dev/null
-                k wait --for=condition=Ready pod/two --timeout=30s >/dev/null
+                k wait --for=jsonpath='{.status.phase}'=Succeeded pod/done --timeout=120s >/dev/null
+                k wait --for=condition=Ready pod/two --timeout=120s >/dev/null
                 echo "== exec"
                 try exec pod -- sh -c 'echo out; echo err >&2; exit 7'
                 try exec pod -- /nope
@@ -67,6 +67,7 @@ struct MctlStreamTests {
                 echo $tried; tried=
                 echo "== logs"
                 k exec pod -- sh -c 'printf "caf\\351 \\377\\376\\n" > /proc/1/fd/1'
+                logged() { k logs pod | grep caf; }; until_true logged
                 try logs pod
                 try logs deploy/hello
                 try logs cm/cm
@@ -112,14 +113,20 @@ struct MctlStreamTests {
                 cat > $D/two.yaml <<'YAML'
                 \(Self.two)
                 YAML
-                k apply -f $D/two.yaml >/dev/null; k wait --for=condition=Ready pod/two --timeout=30s >/dev/null
+                k apply -f $D/two.yaml >/dev/null; k wait --for=condition=Ready pod/two --timeout=120s >/dev/null
                 cat > $D/terminal.py <<'PY'
                 \(Self.terminal)
                 PY
+                # Each session ends the container that it attaches to.
+                restarts=0; runs() {
+                    k get pod two -o jsonpath='{range .status.containerStatuses[0]}{.restartCount} {.state}{end}' |
+                        grep "^$restarts ..running"
+                }
                 for program in kubectl $MCTL; do
                     echo "== exec ${program##*/}"
                     timeout 60 python3 $D/terminal.py exec $program
                     echo "== attach ${program##*/}"
+                    until_true runs; restarts=$((restarts + 1))
                     timeout 60 python3 $D/terminal.py attach $program | sed s/kubectl/mctl/
                 done
                 """

@@ -49,20 +49,21 @@ struct OutgrowTests {
             began() { [ $(wc -l <$D/created) -gt 20 ]; }
             echo "== kill"
             create 1 10
-            leader=$(etcdctl --endpoints $servers endpoint status | awk -F, '$5 ~ /true/ {print $1}')
+            leading() { etcdctl --endpoints $servers endpoint status 2>/dev/null | grep -m 1 true; }
+            leader=$(eventually leading | cut -d, -f1)
             i=${leader#127.0.0.1:}; i=${i%379}
             # The leader dies under writes of several clients at once.
             create 11 60 & one=$!; create 61 110 & two=$!
             until_true began; eval kill -9 \\$pid$i; wait $one $two
             create 111 120; echo "== leader"; echo $i
             echo "== created"; grep -c created $D/created; grep -v created $D/created
-            echo "== stored"; k get configmaps -o name | grep -c /c
-            seen() { [ $(grep -c /c $D/watch) = 120 ]; }
+            echo "== stored"; stored=$(k get configmaps -o name | grep -c /c); echo $stored
+            seen() { [ $(grep -c /c $D/watch) -ge $stored ]; }
             echo "== watched"; until_true seen; grep -c /c $D/watch
             # Whatever is missing, or was told twice.
             { k get configmaps -o name; cat $D/watch; } | sort | uniq -c | grep -v "^ *2 "
             echo "== reads"; k get configmap c7 -o name; k delete configmap c7
-            kill $api $pid1 $pid2 $pid3 2>/dev/null; wait 2>/dev/null
+            echo "== end"; kill -9 $api $pid1 $pid2 $pid3 2>/dev/null; wait 2>/dev/null
             """
         )
         #expect(output["ready"] == "ok", "\(output)")

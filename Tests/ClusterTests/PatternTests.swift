@@ -12,11 +12,12 @@ struct PatternTests {
             """
             timeout 100 $M up $F --detach --sample >/dev/null
             k apply -f \(manifests) >/dev/null
-            k wait --for=jsonpath='{.status.phase}'=Succeeded pod/shop pod/client --timeout=90s >/dev/null
-            k wait --for=condition=Ready pod/till --timeout=30s >/dev/null
+            k wait --for=jsonpath='{.status.phase}'=Succeeded pod/shop pod/client --timeout=120s >/dev/null
+            k wait --for=condition=Ready pod/till --timeout=120s >/dev/null
             echo "== sidecar"; k exec collector -- cat /logs/all
             echo "== ambassador"; k logs client -c client
-            echo "== adapter"; k exec collector -- wget -qO- http://till:9100/cgi-bin/metrics
+            metrics() { k exec collector -- wget -qO- http://till:9100/cgi-bin/metrics | grep till_; }
+            echo "== adapter"; eventually metrics
             echo "== pods"; k get pods -A
             """
         )

@@ -10,7 +10,7 @@ struct PauseTests {
     func aClusterThatSleptComesRightByItself() throws {
         let output = try IsolatedMachine.run(
             """
-            echo "== pause"; timeout 150 $M bench pause --pause-minutes 0.03 --starve-minutes 0.03; echo "status $?"
+            echo "== pause"; timeout 600 $M bench pause --pause-minutes 0.03 --starve-minutes 0.03; echo "status $?"
             """
         )
         let pause = output["pause"] ?? ""

@@ -54,10 +54,10 @@ struct PersistentVolumeTests {
                   resources: {requests: {storage: 1Gi}}
             YAML
             k apply -f $D/objects.yaml >/dev/null
-            k wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/db --timeout=40s >/dev/null
+            k wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/db --timeout=120s >/dev/null
             until_true test -s $D/disk/log
             k delete pod db-0 --wait=true >/dev/null
-            k wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/db --timeout=40s >/dev/null
+            k wait --for=jsonpath='{.status.readyReplicas}'=1 statefulset/db --timeout=120s >/dev/null
             until_true sh -c "grep -c started $D/disk/log | grep 2"
             echo "== log"; cat $D/disk/log
             echo "== claims"; k get pvc --no-headers | tr -s ' ' | cut -d' ' -f1-6

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Connections from the real kubectl through the API server and the kubelet into containers: over WebSocket, as it
@@ -17,8 +18,11 @@ struct StreamTests {
     static let start = """
         timeout 100 $M up $F --detach --sample >/dev/null
         k run pod --image=martlet.local/hello:1 --command -- sh -c 'while true; do sleep 1; done' >/dev/null
-        k wait --for=condition=Ready pod/pod --timeout=30s >/dev/null
+        k wait --for=condition=Ready pod/pod --timeout=120s >/dev/null
         k exec pod -- sh -c 'for t in tar sha256sum stty tty wc nc; do ln -s busybox /bin/$t; done'
+        # On a busy machine kubectl may notice that its connection was closed, and logs that.
+        k() { timeout 150 kubectl "$@" 2>&1 | sed '/websocket: close sent/d'; return ${PIPESTATUS[0]}; }
+        listens() { k exec $1 -- busybox netstat -ltn | grep :8080; }
         use_spdy() { export KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false KUBECTL_PORT_FORWARD_WEBSOCKETS=false; }
         use_websocket() { unset KUBECTL_REMOTE_COMMAND_WEBSOCKETS KUBECTL_PORT_FORWARD_WEBSOCKETS; }
 
@@ -31,7 +35,7 @@ struct StreamTests {
                 for protocol in websocket spdy; do
                     use_$protocol
                     echo "== $protocol"
-                    timeout 20 kubectl exec -v=8 pod -- true 2>&1 | grep -oE 'Upgrade: [a-zA-Z0-9/.]+$' | tail -1
+                    timeout 120 kubectl exec -v=8 pod -- true 2>&1 | grep -oE 'Upgrade: [a-zA-Z0-9/.]+$' | tail -1
                     k exec pod -- sh -c 'echo out; exit 7'; echo "status $?"
                     echo typed | k exec -i pod -- cat
                     timeout 60 kubectl exec pod -- sh -c 'echo err >&2' 2>&1 >/dev/null
@@ -40,7 +44,8 @@ struct StreamTests {
                     k cp $D/big pod:/tmp/big-$protocol && k cp pod:/tmp/big-$protocol $D/back >/dev/null
                     cmp $D/big $D/back && echo same
                     script -qec "stty cols 100 rows 40
-                        kubectl exec -it pod -- sh -c 'sleep 0.5; tty; stty size; echo \\$TERM; exit 3'" /dev/null \
+                        kubectl exec -it pod -- sh -c 'until sleep 0.5; stty size 2>&1 | busybox grep -q 40; do :; done
+                        tty; stty size; echo \\$TERM; exit 3'" /dev/null \
                         </dev/null | tr -d '\\r' | sed 's/^^@//'
                 done
                 use_websocket
@@ -102,16 +107,17 @@ struct StreamTests {
                 cat > $D/echo.py <<'PY'
                 \(Self.echoClient)
                 PY
-                timeout 100 kubectl exec pod -- nc -ll -p 8080 -e cat >/dev/null 2>&1 &
+                kubectl exec pod -- nc -ll -p 8080 -e cat >/dev/null 2>&1 &
+                until_true listens pod
                 port=18000
                 for protocol in websocket spdy; do
                     use_$protocol; port=$((port + 2))
-                    timeout 60 kubectl port-forward pod/pod $port:8080 $((port + 1)):81 > $D/log 2>&1 &
+                    kubectl port-forward pod/pod $port:8080 $((port + 1)):81 > $D/log 2>&1 &
                     until_true grep -q "$((port + 1)) -> 81" $D/log
                     echo "== $protocol"
-                    timeout 50 python3 $D/echo.py $port 100000000 1
-                    timeout 50 python3 $D/echo.py $port 2000000 5
-                    timeout 5 python3 $D/echo.py $((port + 1)) 10 1
+                    timeout 120 python3 $D/echo.py $port \(LongTests.areWanted ? 100_000_000 : 20_000_000) 1
+                    timeout 120 python3 $D/echo.py $port 2000000 5
+                    timeout 60 python3 $D/echo.py $((port + 1)) 10 1
                     until_true grep -q lost $D/log
                     grep -oE 'an error occurred forwarding [0-9]+ -> 81: error forwarding port 81 to pod' $D/log
                     grep -oE '127.0.0.1:81: connect: connection refused' $D/log
@@ -139,18 +145,20 @@ struct StreamTests {
                 \(Self.reader)
                 YAML
                 k apply -f $D/reader.yaml >/dev/null
-                k wait --for=condition=Ready pod/reader --timeout=30s >/dev/null
+                k wait --for=condition=Ready pod/reader --timeout=120s >/dev/null
                 for protocol in websocket spdy; do
                     use_$protocol
                     echo "== $protocol"
-                    (sleep 1; echo $protocol; sleep 0.5) | timeout 3 kubectl attach -i reader 2>/dev/null
+                    kubectl attach -i reader <<<$protocol >$D/$protocol 2>/dev/null & attached=$!
+                    until_true grep got $D/$protocol; { kill -KILL $attached; wait $attached; } 2>/dev/null
+                    cat $D/$protocol
                 done
                 echo "== end"
-                (sleep 1; echo end; sleep 0.5) | timeout 20 kubectl attach -i reader 2>/dev/null | wc -c
+                echo end | timeout 120 kubectl attach -i reader 2>/dev/null | wc -c
                 echo "== log"; k logs reader | head -2
                 echo "== run"
                 use_websocket
-                (sleep 2; echo hello; sleep 0.5) | timeout 40 kubectl run once --rm -i --restart=Never --quiet \
+                echo hello | timeout 120 kubectl run once --rm -i --restart=Never --quiet \
                     --image=martlet.local/hello:1 --command -- sh -c 'read x; echo got $x; exit 5' 2>/dev/null
                 echo "status $?"
                 """

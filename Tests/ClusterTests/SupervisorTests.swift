@@ -1,6 +1,7 @@
 import Core
 import Logging
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Bootstrap
@@ -34,7 +35,7 @@ struct SupervisorTests {
                 let start = starts.next()
                 guard start == 1 else {
                     restart.yield(start)
-                    return try await ContinuousClock().sleep(for: .seconds(1000))
+                    return try await untilCancelled()
                 }
                 if byError { throw Failure() }
             }
@@ -84,7 +85,7 @@ struct SupervisorTests {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("server") {
                     defer { end.yield() }
-                    try await ContinuousClock().sleep(for: .seconds(1000))
+                    try await untilCancelled()
                 }
                 group.addPart("informers") {}
                 try await group.next()

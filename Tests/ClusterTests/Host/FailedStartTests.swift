@@ -12,7 +12,7 @@ struct FailedStartTests {
             busybox httpd -f -p 6443 -h $D & server=$!; listens() { curl -s 127.0.0.1:6443; }; until_true listens
             echo "== port"; up | sed "s/process $server/process N/"
             echo "== alone"
-            timeout 9 $M store --data-dir $D/alone --listen-client-urls http://127.0.0.1:6443 2>&1 \\
+            timeout 120 $M store --data-dir $D/alone --listen-client-urls http://127.0.0.1:6443 2>&1 \\
                 | sed "s/process $server/process N/"
             kill $server; wait $server 2>/dev/null
             echo "== address"; up --node-ip 192.0.2.77

@@ -17,7 +17,7 @@ struct LostRoomTests {
                 cat /dev/zero >>$D/data/store/filler; n=$((n + 1))
                 timeout 10 kubectl create configmap c$n --from-file=$D/large
             }
-            ready() { seen=$(timeout 5 kubectl get --raw /readyz 2>&1); [ "$seen" = ok ]; }
+            ready() { seen=$(timeout 60 kubectl get --raw /readyz 2>&1); [ "$seen" = ok ]; }
             full() { fill; ! ready; }; until_true full
             echo "== health"; grep -oE '\\[-\\]etcd[a-z-]* failed' <<<"$seen"
             kubectl get --raw /livez; echo; k get configmap kube-root-ca.crt -o name
@@ -28,6 +28,7 @@ struct LostRoomTests {
             timeout 60 $M up $F --detach 2>&1 | sed "s/$process/N/"
             same() { [ "$(pods)" = "$before" ]; }; until_true same && echo same pods
             echo "== start"; fill >/dev/null 2>&1; kill -9 $process
+            until_true flock -n $D/state/martlet.pid true
             timeout 100 $M up $F --detach >$D/start 2>&1 & start=$!
             until_true grep Starting $D/start; rm $D/data/store/filler; wait $start; echo "status $?"
             k get configmap after -o name; until_true same && echo same pods

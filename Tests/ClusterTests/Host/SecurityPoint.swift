@@ -115,7 +115,7 @@ struct SecurityPoint: Sendable, CustomTestStringConvertible {
             "tokens last an hour",
             """
             claims=$(echo "$account" | cut -d. -f2 | tr _- /+); claims=$(echo "$claims==" | base64 -d 2>/dev/null)
-            end=$(echo "$claims" | grep -oE '"exp":[0-9]+' | cut -d: -f2); is 1 $(((end - $(date +%s) + 60) / 3600))
+            end=$(echo "$claims" | grep -oE '"exp":[0-9]+' | cut -d: -f2); is 1 $(((end - asked) / 3600))
             """
         ),
         Self(

@@ -14,7 +14,7 @@ struct StopTests {
                 sh -c 'trap "sleep 3; exit 7" TERM; echo trapped; while :; do sleep 0.1; done'
             trapped() { k logs polite | grep trapped; }; until_true trapped
             echo "== mctl"; $D/bin/mctl get pod polite -o name
-            echo "== stop"; $M stop $F >/dev/null; answers >/dev/null && echo pods
+            echo "== stop"; $M stop $F >/dev/null; until_true answers && echo pods
             curl -sk -m 2 https://127.0.0.1:6443 || echo gone
             echo "== all"; timeout 90 $M stop $F --all > $D/stopped & stopping=$!
             locked() { grep process $D/stopped && ! flock -n $D/state/martlet.pid true; }
@@ -22,7 +22,7 @@ struct StopTests {
             wait $stopping; tail -n 1 $D/stopped
             pgrep -r S,R -l martlet-shim; grep " $D/" /proc/mounts; nft list tables | grep martlet
             echo "== up"; timeout 100 $M up $F --detach >/dev/null; until_true answers && echo back
-            code() { k get pod polite -o jsonpath='{..state.terminated.exitCode}' | grep .; }; until_true code; code
+            code() { k get pod polite -o jsonpath='{..state.terminated.exitCode}' | grep .; }; eventually code
             """
         )
         #expect(output["mctl"] == "pod/polite", "\(output[""] ?? "")")

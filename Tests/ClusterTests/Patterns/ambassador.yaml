@@ -78,6 +78,7 @@ kind: Pod
 metadata: {name: client}
 spec:
   restartPolicy: Never
+  terminationGracePeriodSeconds: 1
   initContainers:
   - name: ambassador
     restartPolicy: Always
@@ -91,11 +92,11 @@ spec:
     - sh
     - -c
     - |
-      until wget -qO- --post-data blue http://127.0.0.1:9000/cgi-bin/value | busybox grep stored; do sleep 1; done
+      until wget -qO- --post-data blue http://127.0.0.1:9000/cgi-bin/value 2>&1 | busybox grep stored; do sleep 1; done
       # Every member has it once each of thirty reads in a row gives it.
       seen=0
       until [ $seen = 30 ]; do
-        [ "$(wget -qO- http://127.0.0.1:9000/cgi-bin/value)" = blue ] && seen=$((seen + 1)) || seen=0
+        [ "$(wget -qO- http://127.0.0.1:9000/cgi-bin/value)" = blue ] && seen=$((seen + 1)) || { seen=0; sleep 0.2; }
       done
       echo every member says blue
   volumes: [{name: scripts, configMap: {name: ambassador, defaultMode: 0755}}]

@@ -35,7 +35,7 @@ kind: Pod
 metadata: {name: shop}
 spec:
   restartPolicy: Never
-  terminationGracePeriodSeconds: 5
+  terminationGracePeriodSeconds: 100
   initContainers:
   - name: shipper
     restartPolicy: Always
@@ -44,14 +44,20 @@ spec:
     - sh
     - -c
     - |
+      trap ending=yes TERM
       busybox touch /logs/shop.log
-      busybox tail -n +1 -f /logs/shop.log | while read -r line; do
-        until wget -qO- --post-data "$HOSTNAME $line" http://collector/cgi-bin/log; do sleep 1; done
+      next=1
+      # Told to end, it makes one more round.
+      until [ "$last" ]; do
+        sleep 0.2; last=$ending
+        while line=$(busybox sed -n ${next}p /logs/shop.log); [ "$line" ]; do
+          wget -qO- --post-data "$HOSTNAME $line" http://collector/cgi-bin/log && next=$((next + 1)) || sleep 1
+        done
       done
     volumeMounts: [{name: logs, mountPath: /logs}]
   containers:
   - name: shop
     image: martlet.local/hello:1
-    command: [sh, -c, "for n in 1 2 3; do echo order $n >> /logs/shop.log; sleep 1; done; sleep 1"]
+    command: [sh, -c, "for n in 1 2 3; do echo order $n >> /logs/shop.log; done"]
     volumeMounts: [{name: logs, mountPath: /logs}]
   volumes: [{name: logs, emptyDir: {}}]
