@@ -4,9 +4,9 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
-RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static ca-certificates
+RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    pkg-config crun $(RUN_PACKAGES)
+    libyaml-dev libtomlplusplus-dev pkg-config crun $(RUN_PACKAGES)
 PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests

@@ -21,11 +21,8 @@ let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
 let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates")
 let jwt = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
-let yams = Target.Dependency.product(name: "Yams", package: "Yams")
-let toml = Target.Dependency.product(name: "TOMLKit", package: "TOMLKit")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
-let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let deque = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
 let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
@@ -73,11 +70,8 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-crypto.git", from: "4.5.0"),
         .package(url: "https://github.com/apple/swift-certificates.git", from: "1.21.0"),
         .package(url: "https://github.com/vapor/jwt-kit.git", from: "5.7.0"),
-        .package(url: "https://github.com/jpsim/Yams.git", from: "6.2.0"),
-        .package(url: "https://github.com/LebJe/TOMLKit.git", from: "0.6.0"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
         .package(url: "https://github.com/apple/swift-log.git", from: "1.16.0"),
-        .package(url: "https://github.com/swift-server/swift-service-lifecycle.git", from: "2.13.0"),
         .package(url: "https://github.com/swiftlang/swift-subprocess.git", from: "1.0.0"),
         .package(url: "https://github.com/apple/swift-collections.git", from: "1.6.0"),
     ],
@@ -88,6 +82,7 @@ let package = Package(
         .systemLibrary(name: "CLMDB", pkgConfig: "lmdb", providers: [.apt(["liblmdb-dev"])]),
         .systemLibrary(name: "CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]),
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CYAML", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
         .systemLibrary(name: "CCrypt", pkgConfig: "libcrypt", providers: [.apt(["libcrypt-dev"])]),
         .target(
             name: "CDescriptors",
@@ -103,11 +98,12 @@ let package = Package(
             cSettings: [.headerSearchPath(".")]
         ),
         .target(name: "CLinux"),
+        .target(name: "CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
         library("Core", []),
         library("CEL", ["Core"]),
         library("Wire", ["CProtobufC", "CMessages"]),
-        library("KubernetesAPI", ["Core", "CEL", "Wire", yams]),
+        library("KubernetesAPI", ["CYAML", "Core", "CEL", "Wire"]),
         // Layer 2: engines
         library("HTTP2", ["CNGHTTP2", nio]),
         library("Streams", ["CZlib", nio, crypto]),
@@ -116,7 +112,8 @@ let package = Package(
         library("DNSMessages", []),
         // Layer 3: drivers
         library("Linux", ["CLinux", "Core"]),
-        library("Identity", ["Core", crypto, x509, jwt, yams]),
+        library("Signals"),
+        library("Identity", ["Core", "KubernetesAPI", crypto, x509, jwt]),
         library("Transport", ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]),
         library("RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
         library("Archives", ["CArchive", "Linux", crypto]),
@@ -137,8 +134,8 @@ let package = Package(
         library(
             "APIServer",
             [
-                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", "RPC", "Store", nio, crypto,
-                cryptoExtras, logging,
+                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Identity", "Transport", "RPC", "Store",
+                nio, crypto, cryptoExtras, logging,
             ]
         ),
         library("Scheduler", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", logging]),
@@ -153,8 +150,8 @@ let package = Package(
         library(
             "Runtime",
             [
-                "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix,
-                crypto, toml, logging,
+                "CTOML", "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
+                nioPosix, crypto, logging,
             ]
         ),
         library("Shim", ["Core", "Wire", "Linux"]),
@@ -167,16 +164,16 @@ let package = Package(
         library(
             "Bootstrap",
             [
-                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "RPC", "Store",
-                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS", nio,
-                arguments, logging, signals, subprocess,
+                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
+                "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy",
+                "DNS", nio, arguments, logging, subprocess,
             ]
         ),
         library(
             "CommandLineTool",
             [
-                "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Identity", "Transport", "Archives",
-                "KubernetesClient", nio, nioPosix, arguments, logging, signals,
+                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Signals", "Identity", "Transport",
+                "Archives", "KubernetesClient", nio, nioPosix, arguments, logging,
             ]
         ),
         // Layer 7: executables
@@ -195,7 +192,7 @@ let package = Package(
                 )
             ]
         ),
-        program("protoc-gen-martlet", ["CProtobufC", "CDescriptors"]),
+        program("protoc-gen-martlet", ["CProtobufC", "CDescriptors", "Linux"]),
         // Tests
         .target(name: "TestSupport", dependencies: ["Core", "Linux"], path: "Tests/Testing", swiftSettings: strict),
         .target(

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Foundation
+internal import FoundationEssentials
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient

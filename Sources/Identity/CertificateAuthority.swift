@@ -1,6 +1,6 @@
 package import Core
 internal import Crypto
-internal import Foundation
+internal import FoundationEssentials
 internal import SwiftASN1
 internal import X509
 

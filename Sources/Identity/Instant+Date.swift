@@ -1,5 +1,5 @@
 internal import Core
-internal import Foundation
+internal import FoundationEssentials
 
 extension Instant {
     /// The same moment as the X.509 and JWT libraries take it.

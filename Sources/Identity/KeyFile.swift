@@ -1,4 +1,3 @@
-internal import Foundation
 internal import Glibc
 
 /// Files that hold keys and certificates: written whole or not at all, with their mode from the first byte on.
@@ -12,12 +11,9 @@ package enum KeyFile {
         guard let place = realpath(path, nil) else { return try Self.write(text, to: path, mode: 0o600) }
         defer { free(place) }
         let target = String(cString: place)
-        let attributes = (try? FileManager.default.attributesOfItem(atPath: target)) ?? [:]
-        func number(_ key: FileAttributeKey) -> UInt32? { (attributes[key] as? NSNumber)?.uint32Value }
-        guard let user = number(.ownerAccountID), let group = number(.groupOwnerAccountID),
-            let mode = number(.posixPermissions)
-        else { throw IdentityError(.file, "read the owner of \(target)") }
-        try Self.write(text, to: target, mode: mode, owner: (user, group))
+        var status = stat()
+        guard stat(target, &status) == 0 else { throw Self.failure("read the owner of", target) }
+        try Self.write(text, to: target, mode: status.st_mode & 0o7777, owner: (status.st_uid, status.st_gid))
     }
 
     /// Replaces the file at `path` by `text` in one step (write aside, sync, rename); makes missing directories (0755).

@@ -1,5 +1,5 @@
-internal import Foundation
-internal import Yams
+internal import FoundationEssentials
+internal import KubernetesAPI
 
 /// A kubeconfig file: clusters, users, and the contexts that pair them. Reads and writes what kubectl does.
 package struct Kubeconfig: Hashable, Sendable {
@@ -87,7 +87,8 @@ package struct Kubeconfig: Hashable, Sendable {
     /// Reads YAML (or JSON). Fields that this type does not know are passed over, as kubectl's own older versions do.
     package init(yaml: String) throws(IdentityError) {
         do {
-            let file = try YAMLDecoder().decode(KubeconfigFile.self, from: yaml)
+            let json = try YAMLReader.valueOfStrings(Array(yaml.utf8)).encoded
+            let file = try JSONDecoder().decode(KubeconfigFile.self, from: Data(json))
             try self.init(file)
         } catch let error as IdentityError {
             throw error
@@ -107,9 +108,7 @@ package struct Kubeconfig: Hashable, Sendable {
     /// The YAML text, with names in order, so that the same value always gives the same text.
     package func yaml() throws(IdentityError) -> String {
         do {
-            let encoder = YAMLEncoder()
-            encoder.options.sortKeys = true
-            return try encoder.encode(KubeconfigFile(self))
+            return YAMLWriter.text(try JSONParser.parse(Array(JSONEncoder().encode(KubeconfigFile(self)))))
         } catch {
             throw IdentityError(.invalidKubeconfig, "write a kubeconfig", cause: error)
         }

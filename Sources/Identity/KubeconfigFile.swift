@@ -1,4 +1,5 @@
-internal import Foundation
+internal import FoundationEssentials
+internal import KubernetesAPI
 
 /// A kubeconfig as it stands in the file: lists of named entries, certificates in base64.
 struct KubeconfigFile: Codable {
@@ -12,7 +13,7 @@ struct KubeconfigFile: Codable {
         var data: String?
         var path: String?
         var tlsServerName: String?
-        var insecure: Bool?
+        var insecure: Boolean?
 
         enum CodingKeys: String, CodingKey {
             case server
@@ -21,6 +22,23 @@ struct KubeconfigFile: Codable {
             case tlsServerName = "tls-server-name"
             case insecure = "insecure-skip-tls-verify"
         }
+    }
+
+    /// A YAML Boolean. It is read as a string, as all scalars of the file are.
+    struct Boolean: Codable {
+        var value: Bool
+
+        init(_ value: Bool) { self.value = value }
+
+        init(from decoder: any Decoder) throws {
+            let container = try decoder.singleValueContainer()
+            guard let value = try YAMLReader.value(Array(container.decode(String.self).utf8)).bool else {
+                throw DecodingError.dataCorruptedError(in: container, debugDescription: "neither true nor false")
+            }
+            self.value = value
+        }
+
+        func encode(to encoder: any Encoder) throws { try self.value.encode(to: encoder) }
     }
 
     struct NamedUser: Codable {
@@ -80,7 +98,7 @@ struct KubeconfigFile: Codable {
                     data: cluster.certificateAuthorityPEM.map(Self.base64),
                     path: cluster.certificateAuthorityPath,
                     tlsServerName: cluster.tlsServerName,
-                    insecure: cluster.insecureSkipTLSVerify ? true : nil
+                    insecure: cluster.insecureSkipTLSVerify ? Boolean(true) : nil
                 )
             )
         }
@@ -131,7 +149,7 @@ extension Kubeconfig {
             )
             cluster.certificateAuthorityPath = entry.cluster.path
             cluster.tlsServerName = entry.cluster.tlsServerName
-            cluster.insecureSkipTLSVerify = entry.cluster.insecure ?? false
+            cluster.insecureSkipTLSVerify = entry.cluster.insecure?.value ?? false
             self.clusters[entry.name] = cluster
         }
         for entry in file.users ?? [] {

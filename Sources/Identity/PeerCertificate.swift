@@ -1,6 +1,5 @@
 package import Core
 internal import Crypto
-internal import Foundation
 internal import SwiftASN1
 internal import X509
 
@@ -65,7 +64,7 @@ package struct PeerCertificate: Hashable, Sendable {
         }
         var der = DER.Serializer()
         try der.serialize(certificate)
-        self.fingerprint = SHA256.hash(data: der.serializedBytes).map { String(format: "%02x", $0) }.joined()
+        self.fingerprint = HashName.hexadecimal(SHA256.hash(data: der.serializedBytes))
         self.commonName = commonName
         self.organizations = organizations
         var dnsNames: [String] = []

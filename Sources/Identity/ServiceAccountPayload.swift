@@ -1,5 +1,5 @@
 internal import Core
-internal import Foundation
+internal import FoundationEssentials
 internal import JWTKit
 
 /// The claims as they stand in the token: names and nesting are Kubernetes' own.

@@ -56,6 +56,13 @@ package enum CurrentProcess {
         return String(cString: text)
     }
 
+    /// The directory for temporary files, `$TMPDIR` or `/tmp`, as an absolute path without links.
+    package static var temporaryDirectory: String {
+        guard let path = Self.environment("TMPDIR"), let text = realpath(path, nil) else { return "/tmp" }
+        defer { free(text) }
+        return String(cString: text)
+    }
+
     /// Ends it without running exit handlers.
     package static func exit(_ status: Int32) -> Never { _exit(status) }
 }

@@ -4,10 +4,12 @@ internal import Glibc
 package enum Signal {
     package static let hangUp: Int32 = SIGHUP
     package static let interrupt: Int32 = SIGINT
+    package static let quit: Int32 = SIGQUIT
     package static let kill: Int32 = SIGKILL
     package static let pipe: Int32 = SIGPIPE
     package static let terminate: Int32 = SIGTERM
     package static let child: Int32 = SIGCHLD
+    package static let windowChange: Int32 = SIGWINCH
 
     /// Writes to a pipe or socket without a reader fail with an error instead of ending the process.
     package static func ignoreBrokenPipes() { _ = Glibc.signal(SIGPIPE, SIG_IGN) }

@@ -1,7 +1,12 @@
 internal import Glibc
 
-/// Output of small programs that have no use for buffered streams.
+/// Input and output of small programs that have no use for buffered streams.
 package enum StandardStream {
+    /// Reads standard input to its end.
+    package static func readInput() throws(SyscallError) -> [UInt8] {
+        try Files.read(Descriptor(duplicating: STDIN_FILENO), "standard input", upTo: .max)
+    }
+
     /// Writes all of it to standard output (1) or standard error (2); what cannot be written is lost.
     package static func write(_ bytes: [UInt8], to number: Int32) {
         var rest = bytes[...]

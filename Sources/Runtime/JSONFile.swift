@@ -1,10 +1,5 @@
+internal import FoundationEssentials
 internal import Linux
-
-#if canImport(FoundationEssentials)
-    internal import FoundationEssentials
-#else
-    internal import Foundation
-#endif
 
 /// The documents that the runtime reads and writes as JSON: image parts, OCI configurations, CNI configurations and its
 /// own records.

@@ -1,5 +1,5 @@
 internal import CDescriptors
-internal import Foundation
+internal import Glibc
 
 /// One file of the plugin's answer.
 struct GeneratedFile {

@@ -1,5 +1,5 @@
 internal import CDescriptors
-internal import Foundation
+internal import Linux
 
 /// `protoc --martlet_out=Generated`: writes the schema table (C) and the typed views (Swift) of the files it is given.
 ///
@@ -8,8 +8,7 @@ internal import Foundation
 @main
 struct Plugin {
     static func main() throws {
-        let input = FileHandle.standardInput.readDataToEndOfFile()
-        let model = try SchemaModel(request: [UInt8](input))
+        let model = try SchemaModel(request: StandardStream.readInput())
         var files = [
             GeneratedFile(name: "Messages/include/CMessages.h", content: SchemaTableEmitter.header),
             GeneratedFile(name: "Messages/schema.c", content: SchemaTableEmitter(model: model).emit()),
@@ -18,6 +17,6 @@ struct Plugin {
             let path = "Swift/\(file.swiftTarget)/\(file.swiftNamespace).swift"
             files.append(GeneratedFile(name: path, content: ViewEmitter(model: model, file: file).emit()))
         }
-        FileHandle.standardOutput.write(Data(GeneratedFile.response(files)))
+        StandardStream.write(GeneratedFile.response(files), to: 1)
     }
 }

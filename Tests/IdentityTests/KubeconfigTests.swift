@@ -69,6 +69,22 @@ struct KubeconfigTests {
         #expect(error?.code == .invalidKubeconfig)
     }
 
+    @Test func scalarsHaveTheTypeOfTheirField() throws {
+        let config = try Kubeconfig(
+            yaml: """
+                clusters:
+                - {name: on, cluster: {insecure-skip-tls-verify: true}}
+                - {name: off, cluster: {insecure-skip-tls-verify: no}}
+                contexts: null
+                users: [{name: u, user: {token: 0123}}]
+                """
+        )
+        #expect(config.clusters.mapValues(\.insecureSkipTLSVerify) == ["on": true, "off": false])
+        #expect(config.users["u"]?.token == "0123")
+        #expect(try config.yaml().contains("insecure-skip-tls-verify: true\n"))
+        #expect(try Kubeconfig(yaml: config.yaml()) == config)
+    }
+
     @Test func absentContextIsNamed() throws {
         let error = #expect(throws: IdentityError.self) { try Kubeconfig().connection(context: "nope") }
         #expect(error?.message == "context \"nope\" does not exist")

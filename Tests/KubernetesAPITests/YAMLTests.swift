@@ -70,6 +70,8 @@ import Testing
     @Test(arguments: [
         String(repeating: "[", count: 100_000), String(repeating: "- ", count: 100_000) + "x",
         "a: " + String(repeating: "{a: ", count: 100_000), String(repeating: "[\n", count: 100_000),
+        "&a " + String(repeating: "[", count: 100_000),
+        "- &a []\n" + String(repeating: "- &a [&b [*a], &c x]\n", count: 200),
         (0..<2_000).map { String(repeating: " ", count: $0) + "a:\n" }.joined(),
     ])
     func refusesDeepNesting(text: String) {
@@ -83,6 +85,26 @@ import Testing
         #expect { try YAMLReader.value([UInt8]("a: 1\na: 2\n".utf8)) } throws: {
             ($0 as? YAMLError)?.code == .duplicateKey
         }
+    }
+
+    @Test(arguments: [
+        ("a: 1\nb: *c", "line 2: found undefined alias"), ("&a [*a]", "line 1: found undefined alias"),
+        ("a: \u{1}", "control characters are not allowed"), ("[a]: 1", "a map key must be a scalar"),
+        ("<<: 1", "map merge requires map or sequence of maps as the value"),
+        ("a\n---\nb", "expected a single document, found 2"),
+    ])
+    func namesTheMistake(text: String, message: String) {
+        let error = #expect(throws: YAMLError.self) { try YAMLReader.value(Array(text.utf8)) }
+        #expect(error?.message == "yaml: " + message)
+    }
+
+    @Test func theLastOfDuplicateKeysCounts() throws {
+        let (value, lines) = try YAMLReader.valueWithDuplicates(Array("a: 1\nb: {k: 1, 'k': 2}\na:\n- 3".utf8))
+        #expect(value == ["a": [3], "b": ["k": 2]])
+        #expect(lines == [#"line 2: key "k" already set in map"#, #"line 4: key "a" already set in map"#])
+        let many = Array(String(repeating: "a: 1\n", count: 102).utf8)
+        let error = #expect(throws: YAMLError.self) { try YAMLReader.valueWithDuplicates(many) }
+        #expect(error?.code == .duplicateKey)
     }
 
     @Test func writesAsKubectlPrints() {

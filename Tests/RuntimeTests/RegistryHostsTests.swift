@@ -108,6 +108,15 @@ import Transport
         }
     }
 
+    @Test func inlineTablesKeepTheirOrderAndStringsTheirCharacters() throws {
+        let text = #"host = { z = { header.x = "\"é\\\t'\n" }, a = {} }"#
+        try Self.withFiles(["_default/hosts.toml": text]) { directory in
+            let hosts = try directory.find(for: "r.example")
+            #expect(Self.origins(hosts) == ["https://z:443/v2", "https://a:443/v2", "https://r.example:443/v2"])
+            #expect(hosts[0].headers.map(\.value) == ["\"é\\\t'\n"])
+        }
+    }
+
     @Test(
         arguments: [
             ("server = = 1", "is no TOML"), ("server = 1", "server must be a string"),

@@ -7,10 +7,10 @@ enum ModuleMap {
     }
 
     static let layers: [[String]] = [
-        ["CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CMessages", "CLinux"],
+        ["CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML"],
         ["Core", "CEL", "Wire", "KubernetesAPI"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
-        ["Linux", "Identity", "Transport", "RPC", "Archives", "Storage"],
+        ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
         ["Store", "KubernetesClient"],
         ["APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS"],
         ["Bootstrap", "CommandLineTool"],
@@ -37,11 +37,12 @@ enum ModuleMap {
         return "\(target) (layer \(here.layer)) imports \(module) (layer \(there.layer))"
     }
 
-    /// Layers 1 and 2 and the shim compute: no Foundation beyond its essentials, of NIO only `ByteBuffer`'s module.
+    /// Nobody imports Foundation beyond its essentials: the rest brings 40 MB of ICU. Of NIO, layers 1 and 2 import
+    /// only `ByteBuffer`'s module, and the shim nothing.
     private static func objection(toForeign module: String, in target: String, layer: Int) -> String? {
         let isPure = (1...2).contains(layer)
-        if module == "Foundation", isPure || target == "Shim" || target == "containerd-shim-martlet-v1" {
-            return "\(target) imports Foundation"
+        if module.contains("Foundation"), module != "FoundationEssentials" {
+            return "\(target) imports \(module)"
         }
         if module.hasPrefix("NIO"), target == "Shim" || (isPure && module != "NIOCore") {
             return "\(target) imports \(module)"

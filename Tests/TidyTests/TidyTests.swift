@@ -6,6 +6,8 @@ struct TidyTests {
     private static let bannedWords: [(word: String, layers: ClosedRange<Int>)] = [
         ("print(", 1...5), ("try!", 1...7), (" as!", 1...7), ("fatalError(", 1...7), ("Date()", 1...7),
         ("Task.sleep", 1...5),
+        // These need ICU, which tests link and the programs do not.
+        ("TimeZone(", 1...7), ("Locale(", 1...7), ("Calendar(", 1...7),
     ]
 
     @Test func filesAreFound() {
@@ -28,6 +30,8 @@ struct TidyTests {
         #expect(ModuleMap.objection(to: "Kubelet", in: "Runtime") != nil)
         #expect(ModuleMap.objection(to: "Raft", in: "HTTP2") != nil)
         #expect(ModuleMap.objection(to: "Foundation", in: "Wire") != nil)
+        #expect(ModuleMap.objection(to: "Foundation", in: "Bootstrap") != nil)
+        #expect(ModuleMap.objection(to: "FoundationEssentials", in: "Bootstrap") == nil)
         #expect(ModuleMap.objection(to: "NIOCore", in: "Shim") != nil)
         #expect(ModuleMap.objection(to: "Core", in: "Raft") == nil)
         #expect(ModuleMap.objection(to: "Wire", in: "KubernetesAPI") == nil)

@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import Foundation
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Logging
 internal import Runtime
 internal import Synchronization
@@ -13,8 +13,8 @@ internal import Wire
 /// its own.
 final class BenchCluster {
     let directory: String
-    private let program: URL
-    private let process = Process()
+    private let program: String
+    private var process: ServerProcess?
     private let kubeconfig: String
 
     /// The image that `addSampleImage` brings.
@@ -22,14 +22,12 @@ final class BenchCluster {
 
     /// - Parameter program: another build of martlet; nil: this one.
     init(program: String? = nil) throws {
-        self.program = program.map { URL(filePath: $0) } ?? Self.ownProgram
-        self.directory =
-            FileManager.default.temporaryDirectory.path + "/martlet-bench-\(ProcessInfo.processInfo.processIdentifier)"
+        self.program = program ?? ServerProcess.ownProgram
+        self.directory = try ServerProcess.makeDirectory(for: "bench")
         self.kubeconfig = self.directory + "/kubeconfig"
-        try FileManager.default.createDirectory(atPath: self.directory, withIntermediateDirectories: true)
     }
 
-    var pid: Int32 { self.process.processIdentifier }
+    var pid: Int32 { self.process?.pid ?? 0 }
 
     private var flags: [String] {
         [
@@ -38,7 +36,13 @@ final class BenchCluster {
         ]
     }
 
-    private static var ownProgram: URL { URL(filePath: "/proc/self/exe").resolvingSymlinksInPath() }
+    /// Starts a subcommand for this cluster. Its errors are shown; it has no terminal to ask at.
+    private func launch(_ command: String) throws -> ServerProcess {
+        let errors = try Descriptor(duplicating: 2)
+        let process = ServerProcess("the cluster", program: self.program, [command] + self.flags, errors: errors)
+        try process.start()
+        return process
+    }
 
     /// Gives `body` a cluster to start, which is removed afterwards, even when this process is told to end: then throws
     /// `ExitCode`.
@@ -70,15 +74,10 @@ final class BenchCluster {
     func start() async throws -> Duration {
         let clock = ContinuousClock()
         let start = clock.now
-        self.process.executableURL = self.program
-        self.process.arguments = ["up"] + self.flags
-        self.process.standardOutput = FileHandle.nullDevice
-        try self.process.run()
+        self.process = try self.launch("up")
         let deadline = start + .seconds(60)
         while clock.now < deadline {
-            guard self.process.isRunning else {
-                throw BenchError(message: "the cluster stopped with status \(self.process.terminationStatus)")
-            }
+            try self.process?.check()
             if try await self.isReady() { return clock.now - start }
             try await Task.sleep(for: .milliseconds(5))
         }
@@ -86,7 +85,7 @@ final class BenchCluster {
     }
 
     private func isReady() async throws -> Bool {
-        guard FileManager.default.fileExists(atPath: self.kubeconfig), let client = try? self.makeClient() else {
+        guard Files.exists(self.kubeconfig), let client = try? self.makeClient() else {
             return false
         }
         // Until the server answers, every answer is an error.
@@ -131,18 +130,8 @@ final class BenchCluster {
 
     /// Ends the cluster and removes all that it made.
     func remove() async throws {
-        if self.process.isRunning {
-            self.process.terminate()
-            self.process.waitUntilExit()
-        }
-        let reset = Process()
-        reset.executableURL = self.program
-        reset.arguments = ["reset"] + self.flags
-        // Where there is no terminal, nobody is asked.
-        reset.standardInput = FileHandle.nullDevice
-        reset.standardOutput = FileHandle.nullDevice
-        try reset.run()
-        reset.waitUntilExit()
-        try FileManager.default.removeItem(atPath: self.directory)
+        self.process?.stop()
+        try self.launch("reset").waitForEnd()
+        try Files.removeTree(self.directory)
     }
 }

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -41,8 +40,7 @@ struct ClusterBench {
         try await Task.sleep(for: self.idle)
         let used = (meter.processorTime() - before).seconds / self.idle.seconds * 100
         let resident = meter.resident()
-        let percent = String(format: "%.2f", used)
-        report("idle for \(Int(self.idle.seconds)) s: \(percent) % of a core")
+        report("idle for \(Int(self.idle.seconds)) s: \(used, decimals: 2) % of a core")
         report("resident: \(resident.totalBytes.mebibytesText), anonymous \(resident.anonymousBytes.mebibytesText)")
     }
 
@@ -91,7 +89,7 @@ struct ClusterBench {
                 let perThousand = used / Double(result.latency.values.count) * 1000
                 report(
                     "\(verb) in \(name), \(result.bytesEach) bytes: \(Int(result.requestsPerSecond))/s, "
-                        + "\(result.latency.summary), \(String(format: "%.3f", perThousand)) s of server CPU a 1,000"
+                        + "\(result.latency.summary), \(perThousand, decimals: 3) s of server CPU a 1,000"
                 )
             }
         }

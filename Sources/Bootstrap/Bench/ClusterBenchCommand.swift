@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Foundation
 
 /// `martlet bench cluster`: a cluster of this build, measured on this machine.
 struct ClusterBenchCommand: AsyncParsableCommand {

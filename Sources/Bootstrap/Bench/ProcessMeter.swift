@@ -1,4 +1,5 @@
-internal import Foundation
+internal import Glibc
+internal import Linux
 
 /// A process's resource usage, read from /proc (proc(5)).
 struct ProcessMeter {
@@ -16,9 +17,7 @@ struct ProcessMeter {
 
     /// Makes the peak what is resident now (proc(5), clear_refs); another user's process keeps its own.
     func resetPeak() {
-        guard let file = FileHandle(forWritingAtPath: "/proc/\(self.pid)/clear_refs") else { return }
-        try? file.write(contentsOf: Data("5".utf8))
-        try? file.close()
+        try? Files.write(Array("5".utf8), to: "/proc/\(self.pid)/clear_refs")
     }
 
     /// The process's share of memory, shared pages divided among those who share them, in bytes.
@@ -37,9 +36,7 @@ struct ProcessMeter {
 
     /// The total busy time of all CPUs since boot.
     static func machineTime() -> Duration {
-        guard let data = FileManager.default.contents(atPath: "/proc/stat"),
-            let line = String(decoding: data, as: UTF8.self).split(separator: "\n").first
-        else { return .zero }
+        guard let line = Files.line("/proc/stat")?.split(separator: "\n").first else { return .zero }
         // "cpu", user, nice, system, idle, waiting, interrupts, soft interrupts, in clock ticks.
         let ticks = line.split(separator: " ").dropFirst().compactMap { Int64($0) }
         guard ticks.count >= 7 else { return .zero }
@@ -49,17 +46,16 @@ struct ProcessMeter {
 
     /// The processes whose command lines contain all of some words.
     static func find(_ words: [String]) -> [Int32] {
-        let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let entries = (try? Files.names(in: "/proc")) ?? []
         return entries.compactMap { Int32($0) }.filter { pid in
-            guard let data = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") else { return false }
-            let line = String(decoding: data, as: UTF8.self)
-            return words.allSatisfy(line.contains)
+            guard let line = ProcessMeter(pid: pid).read("cmdline") else { return false }
+            return words.allSatisfy { line.contains($0) }
         }.sorted()
     }
 
     /// Processes with all that they have started, and what those have.
     static func families(of pids: [Int32]) -> Set<Int32> {
-        let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let entries = (try? Files.names(in: "/proc")) ?? []
         var children: [Int32: [Int32]] = [:]
         for pid in entries.compactMap({ Int32($0) }) {
             guard let parent = ProcessMeter(pid: pid).parent() else { continue }
@@ -81,7 +77,7 @@ struct ProcessMeter {
     }
 
     private func read(_ file: String) -> String? {
-        FileManager.default.contents(atPath: "/proc/\(self.pid)/\(file)").map { String(decoding: $0, as: UTF8.self) }
+        Files.line("/proc/\(self.pid)/\(file)")
     }
 
     /// A line `Name:  123 kB`, in bytes; 0 when the process is gone.

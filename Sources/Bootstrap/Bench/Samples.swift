@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// Measured durations, and what is said of them.
 struct Samples {
     private(set) var values: [Duration] = []
@@ -31,7 +29,7 @@ struct Samples {
 
 extension Int {
     /// "12.3 MiB".
-    var mebibytesText: String { String(format: "%.1f MiB", Double(self) / 1_048_576) }
+    var mebibytesText: String { "\(Double(self) / 1_048_576, decimals: 1) MiB" }
 }
 
 extension Duration {
@@ -41,8 +39,17 @@ extension Duration {
     }
 
     /// "12.3 ms".
-    var millisecondsText: String {
-        let tenths = Int((self.seconds * 10_000).rounded())
-        return "\(tenths / 10).\(tenths % 10) ms"
+    var millisecondsText: String { "\(self.seconds * 1_000, decimals: 1) ms" }
+}
+
+extension DefaultStringInterpolation {
+    /// A number in fixed-point notation: `"\(0.5, decimals: 2)"` is `0.50`.
+    mutating func appendInterpolation(_ value: Double, decimals: Int) {
+        let scale = repeatElement(10, count: decimals).reduce(1, *)
+        guard let scaled = Int(exactly: (abs(value) * Double(scale)).rounded()) else {
+            return self.appendInterpolation(value)
+        }
+        self.appendLiteral("\(value < 0 ? "-" : "")\(scaled / scale)")
+        if decimals > 0 { self.appendLiteral(".\(String(scale + scaled % scale).dropFirst())") }
     }
 }

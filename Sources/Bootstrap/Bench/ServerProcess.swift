@@ -1,38 +1,50 @@
-internal import Foundation
+internal import Linux
 
 /// A server that a benchmark runs as a process of its own.
 final class ServerProcess {
-    let name: String
-    private let program: URL
-    private let arguments: [String]
-    private var process = Process()
+    /// The path of this program.
+    static let ownProgram = Files.linkTarget("/proc/self/exe") ?? "/proc/self/exe"
+    /// A server's startup timeout.
+    static let startTime = Duration.seconds(30)
 
-    init(_ name: String, program: URL, _ arguments: [String]) {
+    let name: String
+    /// The process ID of the latest start.
+    private(set) var pid: Int32 = 0
+    private let child: Child
+    /// Nil before the start, and once the process is reaped.
+    private var handle: ProcessHandle?
+    private var exitStatus: Int32 = 0
+
+    /// - Parameter errors: its standard error; nil: discarded, as its output is.
+    init(_ name: String, program: String, _ arguments: [String], errors: Descriptor? = nil) {
         self.name = name
-        self.program = program
-        self.arguments = arguments
+        self.child = Child(
+            path: program,
+            arguments: arguments,
+            environment: CurrentProcess.environment,
+            standard: (nil, nil, errors)
+        )
     }
 
-    var pid: Int32 { self.process.processIdentifier }
+    /// Makes a temporary directory for the servers of a benchmark, which removes it.
+    static func makeDirectory(for benchmark: String, mode: UInt32 = 0o755) throws -> String {
+        let directory = "\(CurrentProcess.temporaryDirectory)/martlet-\(benchmark)-\(CurrentProcess.id)"
+        try Files.makeDirectories(directory, mode: mode)
+        return directory
+    }
 
     /// Throws if it ended by itself.
     func check() throws {
-        guard !self.process.isRunning else { return }
-        throw BenchError(message: "\(self.name) stopped with status \(self.process.terminationStatus)")
+        if try self.handle?.waitForExit(milliseconds: 0) == false { return }
+        self.waitForEnd()
+        throw BenchError(message: "\(self.name) stopped with status \(self.exitStatus)")
     }
 
     /// Starts it, again if it ran before.
     func start() throws {
-        self.process = Process()
-        self.process.executableURL = self.program
-        self.process.arguments = self.arguments
-        self.process.standardOutput = FileHandle.nullDevice
-        self.process.standardError = FileHandle.nullDevice
-        try self.process.run()
+        self.pid = try self.child.start()
+        self.handle = try ProcessHandle(pid: self.pid)
     }
-
-    /// A server's startup timeout.
-    static let startTime = Duration.seconds(30)
 
     /// Waits until it answers; throws when it ends by itself, or has not answered by the deadline.
     func wait(
@@ -50,18 +62,18 @@ final class ServerProcess {
     /// Ends it as a power cut would. Returns when the signal was sent.
     func kill() -> ContinuousClock.Instant {
         let now = ContinuousClock.now
-        Foundation.kill(self.pid, SIGKILL)
+        try? self.handle?.signal(Signal.kill)
         return now
     }
 
-    /// Waits for its end after `kill`.
+    /// Blocks until it has ended, and reaps it.
     func waitForEnd() {
-        self.process.waitUntilExit()
+        guard self.handle.take() != nil, let status = try? Child.wait(pid: self.pid) else { return }
+        self.exitStatus = status
     }
 
     func stop() {
-        guard self.process.isRunning else { return }
-        self.process.terminate()
-        self.process.waitUntilExit()
+        try? self.handle?.signal(Signal.terminate)
+        self.waitForEnd()
     }
 }

@@ -1,7 +1,7 @@
 internal import ArgumentParser
-internal import Foundation
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Wire
 
 /// `mctl debug (POD | TYPE/NAME) [-- COMMAND …]`: a container added to a pod, a copy of it, or a pod that looks at its
@@ -106,12 +106,12 @@ struct DebugCommand: SessionCommand {
         get throws {
             let path = self.options.custom
             guard !path.isEmpty else { return nil }
-            guard let data = FileManager.default.contents(atPath: path) else {
+            guard let bytes = try? Files.read(path) else {
                 throw CommandError(
                     "must pass a container spec json file for custom profile: open \(path): no such file or directory"
                 )
             }
-            guard let document = try? YAMLReader.documents([UInt8](data)).first, case .object(let fields) = document
+            guard let document = try? YAMLReader.documents(bytes).first, case .object(let fields) = document
             else { throw CommandError("\(path) does not contain a valid container spec") }
             for field in ["name", "command", "image", "lifecycle", "volumeDevices"] where fields[field] != nil {
                 throw CommandError(

@@ -1,8 +1,9 @@
 internal import ArgumentParser
-internal import Foundation
+internal import FoundationEssentials
 internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 
 /// `mctl edit TYPE NAME`: each object in `$KUBE_EDITOR`, `$EDITOR` or vi.
 struct EditCommand: SessionCommand {
@@ -43,7 +44,7 @@ struct EditCommand: SessionCommand {
         namespace: String?,
         in session: Session
     ) async throws {
-        let path = FileManager.default.temporaryDirectory.appending(path: "mctl-edit-\(UUID().uuidString).yaml").path
+        let path = "\(CurrentProcess.temporaryDirectory)/mctl-edit-\(UUID().uuidString).yaml"
         let printer = ObjectPrinter(format: .yaml)
         var text = printer.text([object], isList: false)
         let original = try YAMLReader.value(Array(text.utf8))
@@ -51,11 +52,11 @@ struct EditCommand: SessionCommand {
         var problem = ""
         while true {
             let shown = Self.notice + (problem.isEmpty ? "" : problem + "#\n") + text
-            let attributes: [FileAttributeKey: Any] = [.posixPermissions: 0o600]
-            guard FileManager.default.createFile(atPath: path, contents: Data(shown.utf8), attributes: attributes)
-            else { throw CommandError("cannot write \(path)") }
+            guard (try? Files.write(Array(shown.utf8), to: path, mode: 0o600)) != nil else {
+                throw CommandError("cannot write \(path)")
+            }
             try Self.launchEditor(path)
-            let edited = FileManager.default.contents(atPath: path).map { String(decoding: $0, as: UTF8.self) } ?? ""
+            let edited = String(decoding: (try? Files.read(path)) ?? [], as: UTF8.self)
             let kept = "A copy of your changes has been stored to \"\(path)\"\n"
             if edited == shown, !problem.isEmpty {
                 session.terminal.writeError(kept)
@@ -66,7 +67,7 @@ struct EditCommand: SessionCommand {
             do {
                 let changed = try YAMLReader.value(Array(text.utf8))
                 guard changed != .null, let patch = MergePatch.difference(from: original, to: changed) else {
-                    try? FileManager.default.removeItem(atPath: path)
+                    try? Files.remove(path)
                     return session.terminal.writeError(Self.cancelled + "\n")
                 }
                 guard patch["apiVersion"] == nil, patch["kind"] == nil, patch["metadata"]?["name"] == nil else {
@@ -77,7 +78,7 @@ struct EditCommand: SessionCommand {
                 var request = APIRequest(type, resource.groupVersionResource, namespace: namespace, name: name)
                 request.query = [("fieldManager", "kubectl-edit")]
                 _ = try await session.send(patch, request)
-                try? FileManager.default.removeItem(atPath: path)
+                try? Files.remove(path)
                 return session.terminal.write("\(resource.objectPrefix)/\(name) edited\n")
             } catch let error as YAMLError {
                 problem = Self.comment("The edited file had a syntax error: \(error)")

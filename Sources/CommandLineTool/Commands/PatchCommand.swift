@@ -1,7 +1,7 @@
 internal import ArgumentParser
-internal import Foundation
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import NIOCore
 
 /// `mctl patch TYPE NAME --type merge -p PATCH`.
@@ -77,10 +77,10 @@ struct PatchCommand: SessionCommand {
     private func bytes() throws -> [UInt8] {
         var bytes = Array(self.patch.utf8)
         if let path = self.patchFile {
-            guard let data = FileManager.default.contents(atPath: path) else {
+            guard let content = try? Files.read(path) else {
                 throw CommandError("unable to read patch file: open \(path): no such file or directory")
             }
-            bytes = [UInt8](data)
+            bytes = content
         }
         guard !bytes.isEmpty else {
             throw CommandError("must specify --patch or --patch-file containing the contents of the patch")

@@ -1,5 +1,4 @@
 internal import Archives
-internal import Foundation
 internal import Linux
 internal import Synchronization
 

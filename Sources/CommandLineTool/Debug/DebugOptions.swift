@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Foundation
+internal import CEL
 internal import KubernetesAPI
 internal import Wire
 
@@ -127,6 +127,6 @@ struct DebugOptions: ParsableArguments {
         let tag = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}"
         let digest = "[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}"
         let pattern = "^(?:\(domain)/)?\(part)(?:/\(part))*(?::\(tag))?(?:@\(digest))?$"
-        return text.range(of: pattern, options: .regularExpression) != nil
+        return (try? LinearRegex(pattern))?.isFound(in: text) == true
     }
 }

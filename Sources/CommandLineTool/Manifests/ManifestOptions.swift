@@ -1,7 +1,7 @@
 internal import ArgumentParser
-internal import Foundation
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 
 /// `-f FILE`, `-R`: where manifests come from.
 struct ManifestOptions: ParsableArguments {
@@ -25,12 +25,10 @@ struct ManifestOptions: ParsableArguments {
         var problems: [CommandError] = []
         for path in try self.filenames.flatMap({ try self.sources(of: $0) }) {
             let isStandardInput = path == "-"
-            let data =
-                isStandardInput
-                ? FileHandle.standardInput.readDataToEndOfFile() : FileManager.default.contents(atPath: path)
-            guard let data else { throw CommandError("the path \"\(path)\" cannot be read") }
+            let bytes = try? isStandardInput ? StandardStream.readInput() : Files.read(path, upTo: .max)
+            guard let bytes else { throw CommandError("the path \"\(path)\" cannot be read") }
             let source = isStandardInput ? "STDIN" : path
-            let found = Self.manifests(ManifestText([UInt8](data)), source: source, served, validates: validates)
+            let found = Self.manifests(ManifestText(bytes), source: source, served, validates: validates)
             manifests += found.manifests
             problems += found.problems.map { CommandError($0) }
         }
@@ -98,17 +96,18 @@ struct ManifestOptions: ParsableArguments {
     }
 
     private func sources(of path: String) throws -> [String] {
-        var isDirectory: ObjCBool = false
         guard path != "-" else { return [path] }
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else {
-            throw CommandError("the path \"\(path)\" does not exist")
+        guard Files.exists(path) else { throw CommandError("the path \"\(path)\" does not exist") }
+        // With the slash, a link to a directory is followed.
+        guard Files.kind(of: path + "/") == .directory else { return [path] }
+        return try self.files(in: path).filter { file in [".json", ".yaml", ".yml"].contains { file.hasSuffix($0) } }
+            .sorted()
+    }
+
+    private func files(in directory: String) throws -> [String] {
+        try Files.names(in: directory).flatMap { name -> [String] in
+            let path = "\(directory)/\(name)"
+            return self.recursive && Files.kind(of: path) == .directory ? try self.files(in: path) : [path]
         }
-        guard isDirectory.boolValue else { return [path] }
-        let names =
-            self.recursive
-            ? FileManager.default.enumerator(atPath: path)?.compactMap { $0 as? String } ?? []
-            : try FileManager.default.contentsOfDirectory(atPath: path)
-        let manifests = names.filter { name in [".json", ".yaml", ".yml"].contains { name.hasSuffix($0) } }
-        return manifests.sorted().map { "\(path)/\($0)" }
     }
 }

@@ -1,10 +1,11 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import NIOCore
+internal import Signals
 internal import Streams
 internal import Synchronization
 internal import Transport
-internal import UnixSignals
 
 /// Carries connections to ports of this machine into a pod, until it is interrupted or the connection to the pod is
 /// lost: each is two streams, one for its bytes and one for what goes wrong, of one session.
@@ -43,7 +44,7 @@ final class PortForwarder: Sendable {
     ///
     /// - Throws: `CommandError` when the connection to the pod is lost. An interrupt ends it well.
     func run(_ listeners: PortListeners) async throws {
-        let interrupts = await UnixSignalsSequence(trapping: .sigint)
+        let interrupts = await SignalTrap.stream(of: Signal.interrupt)
         let isLost = await withTaskGroup(of: Bool.self) { group in
             group.addTask {
                 await self.session.run()

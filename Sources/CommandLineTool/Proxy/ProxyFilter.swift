@@ -1,11 +1,11 @@
-internal import Foundation
+internal import CEL
 
 /// The proxy's request filter: comma-separated lists of regular expressions.
 struct ProxyFilter: Sendable {
-    private var acceptedPaths: [NSRegularExpression]
-    private var rejectedPaths: [NSRegularExpression]
-    private var acceptedHosts: [NSRegularExpression]
-    private var rejectedMethods: [NSRegularExpression]
+    private var acceptedPaths: [LinearRegex]
+    private var rejectedPaths: [LinearRegex]
+    private var acceptedHosts: [LinearRegex]
+    private var rejectedMethods: [LinearRegex]
 
     /// - Throws: `CommandError` for what is no regular expression.
     init(acceptPaths: String, rejectPaths: String, acceptHosts: String, rejectMethods: String) throws {
@@ -15,9 +15,13 @@ struct ProxyFilter: Sendable {
         self.rejectedMethods = try Self.expressions(rejectMethods)
     }
 
+    /// False also for a request that is too long for an expression to judge.
     func accepts(method: String, path: String, authority: String) -> Bool {
-        guard !Self.matches(path, self.rejectedPaths), !Self.matches(method, self.rejectedMethods) else { return false }
-        return Self.matches(path, self.acceptedPaths) && Self.matches(Self.host(of: authority), self.acceptedHosts)
+        guard self.rejectedPaths.allSatisfy({ $0.isFound(in: path) == false }),
+            self.rejectedMethods.allSatisfy({ $0.isFound(in: method) == false })
+        else { return false }
+        return self.acceptedPaths.contains { $0.isFound(in: path) == true }
+            && self.acceptedHosts.contains { $0.isFound(in: Self.host(of: authority)) == true }
     }
 
     /// The host alone, an IPv6 address without its brackets where a port follows, as Go splits them.
@@ -28,19 +32,14 @@ struct ProxyFilter: Sendable {
         return host.contains(":") || host.hasPrefix("[") ? authority : String(host)
     }
 
-    private static func expressions(_ text: String) throws -> [NSRegularExpression] {
+    private static func expressions(_ text: String) throws -> [LinearRegex] {
         guard !text.isEmpty else { return [] }
         return try text.split(separator: ",", omittingEmptySubsequences: false).map { part in
-            do {
-                return try NSRegularExpression(pattern: String(part))
-            } catch {
+            // An empty one, left by a stray comma, would match everything.
+            guard !part.isEmpty, let expression = try? LinearRegex(String(part)) else {
                 throw CommandError("Error compiling re: error parsing regexp: `\(part)`")
             }
+            return expression
         }
-    }
-
-    private static func matches(_ text: String, _ expressions: [NSRegularExpression]) -> Bool {
-        let range = NSRange(text.startIndex..., in: text)
-        return expressions.contains { $0.firstMatch(in: text, range: range) != nil }
     }
 }

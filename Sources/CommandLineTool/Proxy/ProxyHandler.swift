@@ -1,4 +1,4 @@
-internal import Foundation
+internal import Core
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore
@@ -51,7 +51,7 @@ final class ProxyHandler: HTTPHandler {
         let target = request.head.path
         let path = String(target.prefix { $0 != "?" })
         if let files = self.files, path.hasPrefix(files.prefix) {
-            let below = path.dropFirst(files.prefix.count).removingPercentEncoding ?? ""
+            let below = PercentEncoding.decode(path.dropFirst(files.prefix.count))
             return try await files.server.answer(below, response)
         }
         guard path.hasPrefix(self.prefix) else {

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Linux
 internal import NIOCore
-internal import UnixSignals
+internal import Signals
 
 /// This side of a remote command: what `-i` and `-t` make of standard input and the terminal.
 struct LocalStreams: Sendable {
@@ -39,7 +39,7 @@ struct LocalStreams: Sendable {
         if self.isRaw { try RawMode.enter(Self.input) }
         defer { RawMode.leave() }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            let signals = await UnixSignalsSequence(trapping: .sighup, .sigint, .sigterm, .sigquit)
+            let signals = await SignalTrap.stream(of: Signal.hangUp, Signal.interrupt, Signal.terminate, Signal.quit)
             group.addTask {
                 for await _ in signals {
                     RawMode.leave()

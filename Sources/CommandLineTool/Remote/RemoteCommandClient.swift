@@ -1,9 +1,9 @@
 internal import KubernetesClient
 internal import Linux
 internal import NIOCore
+internal import Signals
 internal import Streams
 internal import Transport
-internal import UnixSignals
 
 /// A command in a container, or a client attached to one: bytes in and out until it ends.
 struct RemoteCommandClient: Sendable {
@@ -65,7 +65,7 @@ struct RemoteCommandClient: Sendable {
     }
 
     private func resize(_ socket: WebSocketConnection, _ channels: ChannelProtocol) async {
-        let changes = await UnixSignalsSequence(trapping: .sigwinch)
+        let changes = await SignalTrap.stream(of: Signal.windowChange)
         for size in self.sizes { await Self.tell(size, to: socket, channels: channels) }
         for await _ in changes {
             guard let size = Terminal.size(of: LocalStreams.output) else { return }

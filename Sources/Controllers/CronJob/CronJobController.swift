@@ -1,5 +1,4 @@
 package import Core
-internal import Foundation
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
@@ -216,10 +215,7 @@ package struct CronJobController: Controller {
     /// A time zone's UTC offset as a function of time; nil for unknown zones. Schedules without a zone are in UTC.
     private static func offset(_ name: String?) -> ((Instant) -> Duration)? {
         guard let name else { return { _ in .zero } }
-        guard let zone = TimeZone(identifier: name) else { return nil }
-        return { instant in
-            let date = Foundation.Date(timeIntervalSince1970: Double(instant.secondsSinceEpoch))
-            return .seconds(zone.secondsFromGMT(for: date))
-        }
+        guard let zone = TimeZoneRules.named(name) else { return nil }
+        return { .seconds(zone.offset(at: $0.secondsSinceEpoch)) }
     }
 }

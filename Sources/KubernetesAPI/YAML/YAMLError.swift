@@ -11,6 +11,8 @@ package struct YAMLError: Error, Hashable, Sendable, CustomStringConvertible {
         case unsupported
     }
 
+    static let tooDeep = YAMLError(code: .tooDeep, message: "yaml: exceeded max depth")
+
     package var code: Code
     /// Begins with `yaml:`, as the messages of Kubernetes' YAML reader do.
     package var message: String

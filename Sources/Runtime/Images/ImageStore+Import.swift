@@ -2,12 +2,6 @@ internal import Archives
 internal import Core
 internal import Linux
 
-#if canImport(FoundationEssentials)
-    internal import FoundationEssentials
-#else
-    internal import Foundation
-#endif
-
 extension ImageStore {
     /// An entry of the manifest in a `docker save` archive.
     private struct DockerArchiveEntry: Codable {
@@ -84,8 +78,7 @@ extension ImageStore {
         guard !wanted.isEmpty else {
             throw RuntimeError(.notFound, "no image for \(ImagePlatform.current.architecture) in the layout")
         }
-        let now = Date(timeIntervalSince1970: Double(SystemWallClock().now().secondsSinceEpoch))
-        let today = now.formatted(.iso8601.year().month().day())
+        let today = String(TimeText.encode(seconds: SystemWallClock().now().secondsSinceEpoch).prefix { $0 != "T" })
         return try wanted.map { descriptor in
             var references: [ImageReference] = []
             if let given = descriptor.imageName(given: source.name, today: today) {

@@ -1,10 +1,5 @@
+internal import FoundationEssentials
 internal import Wire
-
-#if canImport(FoundationEssentials)
-    internal import FoundationEssentials
-#else
-    internal import Foundation
-#endif
 
 /// A message in a record: its bytes in the file, itself in memory, where every list of pods looks at it.
 struct RecordedMessage<Content: TypedMessage & Sendable>: Codable, Sendable {

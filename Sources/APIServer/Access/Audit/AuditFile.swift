@@ -1,7 +1,7 @@
 internal import Core
-internal import Foundation
 internal import Glibc
 internal import KubernetesAPI
+internal import Linux
 internal import Synchronization
 
 /// A log file that is put aside when it has grown too large. State: `Mutex`, though one thread alone writes.
@@ -18,7 +18,7 @@ final class AuditFile: Sendable {
 
     /// The file as it was before a write.
     private struct Present {
-        var handle: FileHandle
+        var handle: Descriptor
         var status: stat
         var sizeBytes: Int { Int(self.status.st_size) }
     }
@@ -26,7 +26,7 @@ final class AuditFile: Sendable {
     private let path: String
     private let rotation: Rotation
     private let clock: any WallClock
-    private let handle = Mutex<FileHandle?>(nil)
+    private let handle = Mutex<Descriptor?>(nil)
 
     /// - Parameter path: "-" for standard output.
     init(path: String, rotation: Rotation, clock: any WallClock) {
@@ -37,26 +37,26 @@ final class AuditFile: Sendable {
 
     /// Writes whole lines, or nothing of them.
     func append(_ lines: [UInt8]) throws {
-        if self.path == "-" { return try FileHandle.standardOutput.write(contentsOf: lines) }
+        if self.path == "-" { return try Descriptor(duplicating: STDOUT_FILENO).writeAll(lines) }
         try self.handle.withLock { handle in
             var file = try handle.flatMap(self.present) ?? self.open()
             let limit = self.rotation.sizeBytesMax
             if limit > 0, file.sizeBytes > 0, file.sizeBytes + lines.count > limit { file = try self.rotate(file) }
             handle = file.handle
             do {
-                try file.handle.write(contentsOf: lines)
+                try file.handle.writeAll(lines)
             } catch {
                 // A disk that fills up in the middle of a line would spoil the next one, too.
-                try? file.handle.truncate(atOffset: UInt64(file.sizeBytes))
+                _ = ftruncate(file.handle.number, file.sizeBytes)
                 throw error
             }
         }
     }
 
     /// The file, if it is still the one at the path: whoever deletes it to make room on a full disk gets the room.
-    private func present(_ handle: FileHandle) -> Present? {
+    private func present(_ handle: Descriptor) -> Present? {
         var (open, there) = (stat(), stat())
-        guard fstat(handle.fileDescriptor, &open) == 0, stat(self.path, &there) == 0, open.st_ino == there.st_ino,
+        guard fstat(handle.number, &open) == 0, stat(self.path, &there) == 0, open.st_ino == there.st_ino,
             open.st_dev == there.st_dev
         else { return nil }
         return Present(handle: handle, status: open)
@@ -64,14 +64,7 @@ final class AuditFile: Sendable {
 
     /// Opens the file. A new one is its owner's alone; of one that is there the mode is the administrator's choice.
     private func open() throws -> Present {
-        let directory = (self.path as NSString).deletingLastPathComponent
-        if !directory.isEmpty, !FileManager.default.fileExists(atPath: directory) {
-            try FileManager.default.createDirectory(
-                atPath: directory,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
-        }
+        try Files.makeDirectories(Files.parent(self.path), mode: 0o700)
         let descriptor = Glibc.open(self.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else {
             throw AuditError(description: "open \(self.path): \(String(cString: strerror(errno)))")
@@ -79,15 +72,17 @@ final class AuditFile: Sendable {
         var status = stat()
         fstat(descriptor, &status)
         self.prune()
-        return Present(handle: FileHandle(fileDescriptor: descriptor, closeOnDealloc: true), status: status)
+        return Present(handle: Descriptor(takingOwnership: descriptor), status: status)
     }
 
     /// Puts the file aside, and opens one for the same readers.
     private func rotate(_ old: Present) throws -> Present {
-        try FileManager.default.moveItem(atPath: self.path, toPath: self.backupPath())
+        let backup = self.backupPath()
+        guard Files.kind(of: backup) == nil else { throw AuditError(description: "rotate to \(backup): file exists") }
+        try Files.rename(self.path, to: backup)
         let new = try self.open()
-        fchown(new.handle.fileDescriptor, old.status.st_uid, old.status.st_gid)
-        fchmod(new.handle.fileDescriptor, old.status.st_mode & 0o777)
+        fchown(new.handle.number, old.status.st_uid, old.status.st_gid)
+        fchmod(new.handle.number, old.status.st_mode & 0o777)
         return new
     }
 
@@ -96,7 +91,7 @@ final class AuditFile: Sendable {
         let now = self.clock.now()
         let millis = String(Int(now.nanosecondOfSecond) / 1_000_000 + 1_000).dropFirst()
         let (stem, suffix) = self.name
-        return "\(stem)-\(Self.text(now)).\(millis)\(suffix)"
+        return "\(Files.parent(self.path))/\(stem)-\(Self.text(now)).\(millis)\(suffix)"
     }
 
     private static func text(_ time: Instant) -> String {
@@ -104,18 +99,17 @@ final class AuditFile: Sendable {
     }
 
     private var name: (stem: String, suffix: String) {
-        let path = self.path as NSString
-        let suffix = path.pathExtension
-        return (path.deletingPathExtension, suffix.isEmpty ? "" : "." + suffix)
+        let name = self.path.split(separator: "/").last ?? ""
+        let dot = name.dropFirst().lastIndex(of: ".") ?? name.endIndex
+        return (String(name[..<dot]), String(name[dot...]))
     }
 
     /// Deletes the backups that are too many or too old. What else lies there, `audit-policy.log`, is somebody else's.
     private func prune() {
-        let files = FileManager.default
-        let directory = (self.path as NSString).deletingLastPathComponent
+        let directory = Files.parent(self.path)
         let (stem, suffix) = self.name
-        let prefix = (stem as NSString).lastPathComponent + "-"
-        let names = (try? files.contentsOfDirectory(atPath: directory.isEmpty ? "." : directory)) ?? []
+        let prefix = stem + "-"
+        let names = (try? Files.names(in: directory)) ?? []
         let times = names.filter { $0.hasPrefix(prefix) && $0.hasSuffix(suffix) }
             .map { $0.dropFirst(prefix.count).dropLast(suffix.count) }
             .filter { $0.map { $0.isWholeNumber ? "0" : $0 } == Array("0000-00-00T00-00-00.000") }
@@ -124,7 +118,7 @@ final class AuditFile: Sendable {
             let isTooMany = self.rotation.backupsMax > 0 && index >= self.rotation.backupsMax
             let isTooOld = self.rotation.ageDaysMax > 0 && time < oldest
             guard isTooMany || isTooOld else { continue }
-            try? files.removeItem(atPath: (directory as NSString).appendingPathComponent(prefix + time + suffix))
+            try? Files.remove("\(directory)/\(prefix)\(time)\(suffix)")
         }
     }
 }

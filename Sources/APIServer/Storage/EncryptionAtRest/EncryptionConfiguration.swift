@@ -1,4 +1,4 @@
-internal import Foundation
+internal import FoundationEssentials
 internal import KubernetesAPI
 
 /// An `EncryptionConfiguration` file (`apiserver.config.k8s.io/v1`): the resources encrypted at rest and their

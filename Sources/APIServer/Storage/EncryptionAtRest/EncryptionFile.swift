@@ -1,4 +1,4 @@
-internal import Foundation
+internal import FoundationEssentials
 internal import Identity
 internal import KubernetesAPI
 package import Store

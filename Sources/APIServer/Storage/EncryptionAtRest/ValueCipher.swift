@@ -1,6 +1,6 @@
 internal import Crypto
 internal import CryptoExtras
-internal import Foundation
+internal import FoundationEssentials
 
 /// One way to keep a value in the store, in the formats of kube-apiserver, so that either can read the other's.
 ///

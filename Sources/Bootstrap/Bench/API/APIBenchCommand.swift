@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Foundation
 internal import Identity
 internal import KubernetesClient
 internal import Logging

@@ -1,18 +1,16 @@
 internal import Core
-internal import Foundation
 internal import KubernetesClient
+internal import Linux
 internal import Logging
 
 /// A `martlet apiserver` of this program as a child process, on a store of its own, in a directory that is removed with
 /// it. No controller or node runs beside it, so that what is measured is the server alone.
 final class APIBenchServer {
     private let directory: String
-    private let process = Process()
+    private var process: ServerProcess?
 
     init() throws {
-        self.directory =
-            FileManager.default.temporaryDirectory.path + "/martlet-api-\(ProcessInfo.processInfo.processIdentifier)"
-        try FileManager.default.createDirectory(atPath: self.directory, withIntermediateDirectories: true)
+        self.directory = try ServerProcess.makeDirectory(for: "api")
     }
 
     /// Starts the server and returns when it answers.
@@ -31,39 +29,28 @@ final class APIBenchServer {
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
         let layout = ClusterLayout(options)
         try EncryptionKeys.make(layout.encryption)
-        self.process.executableURL = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-        self.process.arguments = [
+        let arguments = [
             "apiserver", "--data-dir", layout.store, "--bind-address", "127.0.0.1", "--secure-port", String(port),
             "--tls-cert-file", "\(layout.pki)/apiserver.crt", "--tls-private-key-file", "\(layout.pki)/apiserver.key",
             "--client-ca-file", "\(layout.pki)/ca.crt", "--encryption-provider-config", layout.encryption,
             "--service-account-signing-key-file", "\(layout.pki)/sa.key",
         ]
-        self.process.standardOutput = FileHandle.nullDevice
-        self.process.standardError = FileHandle.nullDevice
-        try self.process.run()
+        let process = ServerProcess("the server", program: ServerProcess.ownProgram, arguments)
+        self.process = process
+        try process.start()
         let target = try APITarget(
             name: "martlet",
             identity.clientConfiguration(.administrator),
-            pid: self.process.processIdentifier,
+            pid: process.pid,
             logger: logger
         )
-        let deadline = ContinuousClock.now + .seconds(30)
-        while ContinuousClock.now < deadline {
-            guard self.process.isRunning else {
-                throw BenchError(message: "the server stopped with status \(self.process.terminationStatus)")
-            }
-            if (try? await target.send("GET", path: "/readyz")) != nil { return target }
-            try await Task.sleep(for: .milliseconds(20))
-        }
-        throw BenchError(message: "the server did not answer within 30 seconds")
+        try await process.wait { (try? await target.send("GET", path: "/readyz")) != nil }
+        return target
     }
 
     /// Ends the server and removes all that it made.
     func remove() throws {
-        if self.process.isRunning {
-            self.process.terminate()
-            self.process.waitUntilExit()
-        }
-        try FileManager.default.removeItem(atPath: self.directory)
+        self.process?.stop()
+        try Files.removeTree(self.directory)
     }
 }

@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// The measurements of one row on one server.
 struct APIResult: Sendable {
     var row: APIRow
@@ -14,19 +12,19 @@ struct APIResult: Sendable {
 
     var summary: String {
         var parts = [
-            String(format: "%.0f/s", Double(self.operations) / self.elapsed.seconds),
+            "\(Double(self.operations) / self.elapsed.seconds, decimals: 0)/s",
             "p50 \(Self.text(self.latency.percentile(0.5)))",
             "p99 \(Self.text(self.latency.percentile(0.99)))",
         ]
         if let processor {
             let perThousand = processor.seconds / Double(max(self.operations, 1)) * 1_000
-            parts.append(String(format: "CPU %.4f s a 1,000", perThousand))
+            parts.append("CPU \(perThousand, decimals: 4) s a 1,000")
             parts.append("peak RSS \(self.peakResidentBytes >> 20) MiB")
         }
         return parts.joined(separator: ", ")
     }
 
     private static func text(_ duration: Duration) -> String {
-        String(format: "%.3f ms", duration.seconds * 1_000)
+        "\(duration.seconds * 1_000, decimals: 3) ms"
     }
 }

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import Linux
 
 /// Debian's registry on loopback, in a directory of the benchmark.
@@ -14,7 +13,7 @@ final class BenchRegistry {
             http: {addr: "127.0.0.1:\(Self.port)"}
             """
         try Files.write(Array(configuration.utf8), to: directory + "/registry.yml")
-        let program = URL(filePath: "/usr/bin/docker-registry")
+        let program = "/usr/bin/docker-registry"
         self.process = ServerProcess("registry", program: program, ["serve", directory + "/registry.yml"])
         try self.process.start()
     }

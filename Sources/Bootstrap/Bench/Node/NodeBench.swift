@@ -1,4 +1,3 @@
-internal import Foundation
 internal import KubernetesClient
 internal import Linux
 internal import Logging
@@ -15,9 +14,7 @@ struct NodeBench {
 
     /// - Parameter report: takes one line of results at a time.
     func run(_ report: @Sendable (String) -> Void) async throws {
-        let directory =
-            FileManager.default.temporaryDirectory.path + "/martlet-node-\(ProcessInfo.processInfo.processIdentifier)"
-        try Files.makeDirectories(directory, mode: 0o711)
+        let directory = try ServerProcess.makeDirectory(for: "node", mode: 0o711)
         var runtimes: [NodeRuntime] = []
         do {
             for program in NodeRuntime.Program.allCases {

@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// The measurements of one container runtime.
 struct NodeResult {
     let name: String
@@ -69,7 +67,7 @@ struct NodeResult {
         value: (NodeResult) -> Double
     ) {
         guard results.count == 2, value(results[0]) > 0 else { return }
-        let ratio = String(format: "%.2f", value(results[1]) / value(results[0]))
-        report("  \(results[1].name) to \(results[0].name): \(what) x\(ratio)")
+        let ratio = value(results[1]) / value(results[0])
+        report("  \(results[1].name) to \(results[0].name): \(what) x\(ratio, decimals: 2)")
     }
 }

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import Linux
 internal import Logging
 internal import RPC
@@ -15,7 +14,7 @@ final class NodeRuntime {
         var path: String {
             switch self {
             case .containerd: "/usr/bin/containerd"
-            case .martlet: "/proc/self/exe"
+            case .martlet: ServerProcess.ownProgram
             }
         }
     }
@@ -46,7 +45,7 @@ final class NodeRuntime {
         self.client = GRPCClient(http: self.http)
         self.process = ServerProcess(
             program.rawValue,
-            program: URL(filePath: program.path).resolvingSymlinksInPath(),
+            program: program.path,
             try Self.arguments(program, self.directory)
         )
     }

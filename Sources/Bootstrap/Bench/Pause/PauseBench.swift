@@ -1,5 +1,5 @@
 internal import Core
-internal import Foundation
+internal import Glibc
 internal import KubernetesClient
 
 /// A cluster of this build whose processes are all stopped for a time, as when the machine is suspended, and which gets

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import Linux
 
 /// A snapshot of the host resources held by a cluster and its pods.

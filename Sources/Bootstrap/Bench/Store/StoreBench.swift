@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// Measures rows at one server, or at several in turn so that whatever slows the machine slows all of them.
 struct StoreBench: Sendable {
     var duration: Duration

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Foundation
 internal import Logging
 internal import Transport
 
@@ -70,9 +69,9 @@ struct StoreBenchCommand: AsyncParsableCommand {
         var tls: TLSClientConfiguration?
         if let cacert {
             tls = TLSClientConfiguration(
-                trust: .authorities(pem: try String(contentsOfFile: cacert, encoding: .utf8)),
-                certificateChainPEM: try self.cert.map { try String(contentsOfFile: $0, encoding: .utf8) },
-                privateKeyPEM: try self.key.map { try String(contentsOfFile: $0, encoding: .utf8) }
+                trust: .authorities(pem: try RequiredFile.read(cacert, flag: "--cacert")),
+                certificateChainPEM: try self.cert.map { try RequiredFile.read($0, flag: "--cert") },
+                privateKeyPEM: try self.key.map { try RequiredFile.read($0, flag: "--key") }
             )
         }
         return try StoreTarget(
@@ -87,7 +86,7 @@ struct StoreBenchCommand: AsyncParsableCommand {
     private static let report: @Sendable (String) -> Void = { [console = Console()] in console.line($0) }
 
     private static func words(_ text: String) -> [String] {
-        text.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) }
+        text.split { $0 == "," || $0.isWhitespace }.map(String.init)
     }
 
     private static func numbers(_ text: String) -> [Int] {

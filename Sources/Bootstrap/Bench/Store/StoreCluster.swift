@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// The processes of one server or of the members of one cluster, and the connections to them.
 struct StoreCluster {
     let processes: [ServerProcess]

@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// The measurements of one row on one server.
 struct StoreResult: Sendable {
     var row: StoreRow
@@ -20,13 +18,13 @@ struct StoreResult: Sendable {
 
     var summary: String {
         var parts = [
-            String(format: "%.0f/s", self.rate),
+            "\(self.rate, decimals: 0)/s",
             "p50 \(Self.text(self.latency.percentile(0.5)))",
             "p99 \(Self.text(self.latency.percentile(0.99)))",
             "p99.9 \(Self.text(self.latency.percentile(0.999)))",
         ]
         if let used = self.processorPerThousand {
-            parts.append(String(format: "CPU %.4f s a 1,000", used))
+            parts.append("CPU \(used, decimals: 4) s a 1,000")
             parts.append("RSS \(self.residentBytes >> 20) MiB, anonymous \(self.anonymousBytes >> 20) MiB")
         }
         return parts.joined(separator: ", ")
@@ -34,22 +32,20 @@ struct StoreResult: Sendable {
 
     /// This result over another's: rates and costs as ratios.
     func comparison(with other: StoreResult) -> String {
+        let tail = self.latency.percentile(0.99).seconds / max(other.latency.percentile(0.99).seconds, 1e-9)
         var parts = [
-            String(format: "rate x%.2f", self.rate / max(other.rate, 0.001)),
-            String(
-                format: "p99 x%.2f",
-                self.latency.percentile(0.99).seconds / max(other.latency.percentile(0.99).seconds, 1e-9)
-            ),
+            "rate x\(self.rate / max(other.rate, 0.001), decimals: 2)",
+            "p99 x\(tail, decimals: 2)",
         ]
         if let own = self.processorPerThousand, let others = other.processorPerThousand, others > 0 {
-            parts.append(String(format: "CPU x%.2f", own / others))
+            parts.append("CPU x\(own / others, decimals: 2)")
             let memory = Double(self.anonymousBytes) / Double(max(other.anonymousBytes, 1))
-            parts.append(String(format: "anonymous memory x%.2f", memory))
+            parts.append("anonymous memory x\(memory, decimals: 2)")
         }
         return parts.joined(separator: ", ")
     }
 
     private static func text(_ duration: Duration) -> String {
-        String(format: "%.3f ms", duration.seconds * 1_000)
+        "\(duration.seconds * 1_000, decimals: 3) ms"
     }
 }

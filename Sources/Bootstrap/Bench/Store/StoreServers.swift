@@ -1,6 +1,6 @@
 internal import Core
-internal import Foundation
 internal import Identity
+internal import Linux
 internal import Logging
 internal import Transport
 
@@ -12,10 +12,10 @@ final class StoreServers {
         /// `martlet store` of this program.
         case martlet
 
-        fileprivate var url: URL {
+        fileprivate var path: String {
             switch self {
-            case .etcd: URL(filePath: "/usr/bin/etcd")
-            case .martlet: URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
+            case .etcd: "/usr/bin/etcd"
+            case .martlet: ServerProcess.ownProgram
             }
         }
 
@@ -38,9 +38,7 @@ final class StoreServers {
 
     init(logger: Logger) throws {
         self.logger = logger
-        self.directory =
-            FileManager.default.temporaryDirectory.path + "/martlet-store-\(ProcessInfo.processInfo.processIdentifier)"
-        try FileManager.default.createDirectory(atPath: self.directory, withIntermediateDirectories: true)
+        self.directory = try ServerProcess.makeDirectory(for: "store")
     }
 
     /// Starts what a setup asks for and returns when it serves.
@@ -55,7 +53,7 @@ final class StoreServers {
             var arguments = Self.arguments(port, scheme: certificates == nil ? "http" : "https")
             arguments += ["--data-dir", "\(self.directory)/\(program.rawValue)-\(port)", "--initial-cluster", members]
             arguments += certificates?.serverArguments ?? []
-            return ServerProcess(program.rawValue, program: program.url, own.before + arguments + own.after)
+            return ServerProcess(program.rawValue, program: program.path, own.before + arguments + own.after)
         }
         self.processes += processes
         for process in processes { try process.start() }
@@ -91,6 +89,6 @@ final class StoreServers {
     /// Ends all of them and removes all that they made.
     func remove() throws {
         for process in self.processes { process.stop() }
-        try FileManager.default.removeItem(atPath: self.directory)
+        try Files.removeTree(self.directory)
     }
 }

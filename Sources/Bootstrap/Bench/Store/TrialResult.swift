@@ -1,5 +1,3 @@
-internal import Foundation
-
 /// The durations of a trial's repetitions.
 struct TrialResult: Sendable {
     var durations: [Duration]
@@ -11,14 +9,14 @@ struct TrialResult: Sendable {
     private var median: Duration { self.durations.sorted()[self.durations.count / 2] }
 
     var summary: String {
-        self.durations.map { String(format: "%.3f s", $0.seconds) }.joined(separator: ", ") + "; " + self.note
+        self.durations.map { "\($0.seconds, decimals: 3) s" }.joined(separator: ", ") + "; " + self.note
     }
 
     /// This result over another's, as ratios of the medians.
     func comparison(with other: TrialResult) -> String {
-        let time = String(format: "time x%.2f", self.median.seconds / max(other.median.seconds, 1e-9))
+        let time = "time x\(self.median.seconds / max(other.median.seconds, 1e-9), decimals: 2)"
         guard self.anonymousBytes > 0, other.anonymousBytes > 0 else { return time }
         return time
-            + String(format: ", anonymous memory x%.2f", Double(self.anonymousBytes) / Double(other.anonymousBytes))
+            + ", anonymous memory x\(Double(self.anonymousBytes) / Double(other.anonymousBytes), decimals: 2)"
     }
 }

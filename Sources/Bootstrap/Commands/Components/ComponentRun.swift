@@ -1,7 +1,7 @@
 internal import Core
-internal import Glibc
+internal import Linux
 internal import Logging
-internal import UnixSignals
+internal import Signals
 
 /// Runs something until it fails, or is cancelled by SIGTERM or SIGINT.
 enum ComponentRun {
@@ -40,8 +40,8 @@ enum ComponentRun {
 
     private static func untilEnd(_ start: (inout ThrowingTaskGroup<Void, any Error>) -> Void) async throws {
         // A peer that goes away is an error of its connection, not the end of the process.
-        signal(SIGPIPE, SIG_IGN)
-        let signals = await UnixSignalsSequence(trapping: .sigterm, .sigint)
+        Signal.ignoreBrokenPipes()
+        let signals = await SignalTrap.stream(of: Signal.terminate, Signal.interrupt)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in signals { return } }
             start(&group)

@@ -60,7 +60,7 @@ enum CronJobRules {
                 errors.append(.invalid("spec.schedule", spec.schedule, detail))
             }
         }
-        guard let zone = spec.timeZone, let detail = TimeZoneName.problem(with: zone) else { return errors }
+        guard let zone = spec.timeZone, let detail = CronSchedule.problem(withZone: zone) else { return errors }
         return errors + [.invalid("spec.timeZone", zone, detail)]
     }
 }

@@ -46,13 +46,22 @@ package struct CronSchedule: Hashable, Sendable {
         self.rule = try Self.rule(rest)
     }
 
+    /// The error for an invalid time zone name; nil if it is valid.
+    static func problem(withZone name: String) -> String? {
+        if name.isEmpty { return "timeZone must be nil or non-empty string" }
+        if name.lowercased() == "local" {
+            return "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
+        }
+        return TimeZoneRules.named(name) == nil ? "unknown time zone \(name)" : nil
+    }
+
     /// A schedule may begin with its time zone: `TZ=Europe/Berlin 0 6 * * *`.
     private static func splitZone(_ text: String) throws(TextProblem) -> (zone: String?, rest: String) {
         guard ["TZ=", "CRON_TZ="].contains(where: text.hasPrefix), let space = text.firstIndex(of: " ") else {
             return (nil, text)
         }
         let zone = String(text[..<space].drop { $0 != "=" }.dropFirst())
-        if !zone.isEmpty, let problem = TimeZoneName.problem(with: zone) {
+        if !zone.isEmpty, let problem = Self.problem(withZone: zone) {
             throw TextProblem(message: "provided bad location \(zone): \(problem)")
         }
         return (zone.isEmpty ? nil : zone, String(text[space...].drop(while: \.isWhitespace)))

@@ -1,8 +1,4 @@
-#if canImport(FoundationEssentials)
-    internal import FoundationEssentials
-#else
-    internal import Foundation
-#endif
+internal import FoundationEssentials
 
 /// The credentials with which a client authenticates to a registry.
 package enum RegistryCredentials: Sendable {

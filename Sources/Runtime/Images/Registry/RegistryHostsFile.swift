@@ -1,32 +1,36 @@
+internal import CTOML
+internal import Glibc
+internal import KubernetesAPI
 internal import Linux
-internal import TOMLKit
 
 /// A `hosts.toml` (containerd, docs/hosts.md).
 struct RegistryHostsFile {
     private let path: String
     private let directory: String
-    private let table: TOMLTable
-    private let order: [String]
+    private let table: JSONObject
 
     /// - Parameter directory: what relative paths in the file are relative to.
     init(_ path: String, directory: String) throws {
         let text = String(decoding: try Files.read(path, upTo: 1 << 20), as: UTF8.self)
+        var isValid = false
+        let answer = martlet_toml_to_json(text, text.utf8.count, &isValid)
+        defer { free(answer) }
+        let result = answer.map { String(cString: $0) } ?? ""
+        guard isValid else { throw RuntimeError(.invalidArgument, "\(path) is no TOML: \(result)") }
         do {
-            self.table = try TOMLTable(string: text)
+            self.table = try JSONParser.parse(result).object ?? JSONObject()
         } catch {
-            throw RuntimeError(.invalidArgument, "\(path) is no TOML", cause: error)
+            throw RuntimeError(.invalidArgument, "read \(path)", cause: error)
         }
         self.path = path
         self.directory = directory
-        self.order = Self.headers(in: text)
     }
 
     /// The hosts in the order of the file; the registry, or the server in its place, comes last.
     func hosts(_ own: RegistryHost) throws -> [RegistryHost] {
-        let tables = self.table["host"]?.table
-        let names = (tables?.keys ?? []).sorted { self.place(of: $0) < self.place(of: $1) }
-        var hosts = try names.map { name in
-            guard let settings = tables?[name]?.table else { throw self.wrong("host.\"\(name)\"", "a table") }
+        let tables = self.table["host"]?.object
+        var hosts = try (tables?.keys ?? []).map { name in
+            guard let settings = tables?[name]?.object else { throw self.wrong("host.\"\(name)\"", "a table") }
             return try self.host(RegistryHost(root: try self.root(name, settings)), settings)
         }
         var last = own
@@ -38,18 +42,8 @@ struct RegistryHostsFile {
         return hosts
     }
 
-    /// The table's own order is lost in reading; that of the lines which begin its parts is the file's.
-    private static func headers(in text: String) -> [String] {
-        text.split(whereSeparator: \.isNewline).compactMap { line in
-            let quoted = line.filter { $0 != " " && $0 != "\t" }.wholeMatch(of: /\[host\.(["'])(.*)\1\](#.*)?/)
-            return quoted.map { String($0.output.2) }
-        }
-    }
-
-    private func place(of name: String) -> Int { self.order.firstIndex(of: name) ?? self.order.count }
-
     /// Without a scheme it is https; the API is below `/v2`, unless the file says that the path is all.
-    private func root(_ name: String, _ settings: TOMLTable) throws -> RegistryURL {
+    private func root(_ name: String, _ settings: JSONObject) throws -> RegistryURL {
         let text = name.hasPrefix("http://") || name.hasPrefix("https://") ? name : "https://" + name
         guard var url = RegistryURL(text), !url.path.contains("?") else {
             throw RuntimeError(.invalidArgument, "\(self.path): \(name) is no URL of a host")
@@ -60,7 +54,7 @@ struct RegistryHostsFile {
         return url
     }
 
-    private func host(_ host: RegistryHost, _ settings: TOMLTable) throws -> RegistryHost {
+    private func host(_ host: RegistryHost, _ settings: JSONObject) throws -> RegistryHost {
         var host = host
         host.settings = self.path
         if let names = try self.texts("capabilities", settings), !names.isEmpty {
@@ -78,15 +72,15 @@ struct RegistryHostsFile {
         certificates.skipsVerification = try self.flag("skip_verify", settings) ?? false
         certificates.client = try self.client(settings)
         host.tls = try certificates.tls
-        for name in settings["header"]?.table?.keys ?? [] {
-            let values = try settings["header"]?.table.flatMap { try self.texts(name, $0) } ?? []
+        for name in settings["header"]?.object?.keys ?? [] {
+            let values = try settings["header"]?.object.flatMap { try self.texts(name, $0) } ?? []
             host.headers += values.map { (name, $0) }
         }
         return host
     }
 
     /// `"both.pem"`, `["both.pem"]` or `[["certificate.pem", "key.pem"]]`; of several the first.
-    private func client(_ settings: TOMLTable) throws -> (certificate: String, key: String?)? {
+    private func client(_ settings: JSONObject) throws -> (certificate: String, key: String?)? {
         guard let value = settings["client"] else { return nil }
         if let pair = value.array?.first?.array {
             let files = try pair.map { part in
@@ -105,7 +99,7 @@ struct RegistryHostsFile {
     }
 
     /// A string, or a list of them.
-    private func texts(_ name: String, _ settings: TOMLTable) throws -> [String]? {
+    private func texts(_ name: String, _ settings: JSONObject) throws -> [String]? {
         guard let value = settings[name] else { return nil }
         if let text = value.string { return [text] }
         guard let values = value.array else { throw self.wrong(name, "a string or a list of strings") }
@@ -115,7 +109,7 @@ struct RegistryHostsFile {
         }
     }
 
-    private func flag(_ name: String, _ settings: TOMLTable) throws -> Bool? {
+    private func flag(_ name: String, _ settings: JSONObject) throws -> Bool? {
         guard let value = settings[name] else { return nil }
         guard let flag = value.bool else { throw self.wrong(name, "true or false") }
         return flag

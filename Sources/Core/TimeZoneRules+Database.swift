@@ -1,0 +1,31 @@
+internal import Glibc
+internal import Synchronization
+
+/// The system's time zone database (tzdata), taken as a constant table: each zone is read once, when it is first named.
+extension TimeZoneRules {
+    private static let directory = "/usr/share/zoneinfo"
+    /// The largest zone has 4 KiB.
+    private static let fileBytesMax = 64 << 10
+    /// Bounded by the database, since a file has only one valid spelling and unknown names are not kept.
+    private static let loaded = Mutex<[String: TimeZoneRules]>(["UTC": .utc])
+
+    /// The zone of an IANA name such as `Europe/Berlin`; nil if there is none. The name may come from anybody.
+    package static func named(_ name: String) -> TimeZoneRules? {
+        if let zone = Self.loaded.withLock({ $0[name] }) { return zone }
+        guard Self.isName(name), let file = fopen("\(Self.directory)/\(name)", "re") else { return nil }
+        defer { fclose(file) }
+        var bytes = [UInt8](repeating: 0, count: Self.fileBytesMax)
+        let count = fread(&bytes, 1, Self.fileBytesMax, file)
+        guard let zone = TimeZoneRules(tzif: Array(bytes.prefix(Int(count)))) else { return nil }
+        Self.loaded.withLock { $0[name] = zone }
+        return zone
+    }
+
+    /// Each part of a zone's name begins with a capital. That rules out `..`, and `localtime` and `right/` as well.
+    private static func isName(_ name: String) -> Bool {
+        let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
+        return name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false).allSatisfy { part in
+            capitals.contains(part.first ?? 0) && !part.contains(0)
+        }
+    }
+}
