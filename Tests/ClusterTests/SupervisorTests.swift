@@ -60,13 +60,13 @@ struct SupervisorTests {
 
     @Test func pausesGrowWhileAComponentFailsAndHealthSaysSo() {
         var life = ComponentLife()
-        let begin = ContinuousClock.now
+        let begin = Instant(nanosecondsSinceEpoch: 0)
         #expect(life.failure(now: begin) == nil)
         var now = begin
         var pauses: [Duration] = []
         for _ in 0..<8 {
             life.started(now: now)
-            now += .seconds(1)
+            now = now + .seconds(1)
             pauses.append(life.ended(Failure(), now: now))
             #expect(life.failure(now: now) == "Failure()")
         }

@@ -1,19 +1,10 @@
-/// The standard library's view of a `ManualClock`.
-struct ManualTimer: Clock {
-    struct Instant: InstantProtocol {
-        var time: Duration
+import Core
 
-        func advanced(by duration: Duration) -> Instant { Instant(time: self.time + duration) }
-        func duration(to other: Instant) -> Duration { other.time - self.time }
-        static func < (left: Instant, right: Instant) -> Bool { left.time < right.time }
-    }
-
+/// A `ManualClock` as the `WallClock` of a server.
+struct ManualTimer: WallClock {
     let clock: ManualClock
 
-    var now: Instant { Instant(time: self.clock.now()) }
-    var minimumResolution: Duration { .nanoseconds(1) }
+    func now() -> Instant { Instant(nanosecondsSinceEpoch: self.clock.now().nanoseconds) }
 
-    func sleep(until deadline: Instant, tolerance: Duration?) async throws {
-        try await self.clock.wait(until: deadline.time)
-    }
+    func sleep(for duration: Duration) async throws { try await self.clock.wait(until: self.clock.now() + duration) }
 }

@@ -1,3 +1,4 @@
+import Core
 import Store
 import Transport
 
@@ -6,7 +7,7 @@ func withServedStore(
     tls: TLSServerConfiguration? = nil,
     dataDirectory: String? = nil,
     auth: StoreAuthConfiguration = StoreAuthConfiguration(),
-    clock: any Clock<Duration> = ContinuousClock(),
+    clock: any WallClock = SystemWallClock(),
     configure: (inout StoreMemberConfiguration) -> Void = { _ in },
     _ body: (_ port: Int, _ member: StoreMember) async throws -> Void
 ) async throws {

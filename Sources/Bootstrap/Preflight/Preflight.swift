@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 internal import Proxy
@@ -35,11 +36,12 @@ struct Preflight {
     /// Ports of a cluster that was killed a moment ago may still be about to close.
     private func portProblems() async throws -> [String] {
         let plan = PortPlan(self.options)
-        let deadline = ContinuousClock.now + Self.closingTime
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.closingTime
         while true {
             let problems = plan.problems(PortCheck.problem)
-            if problems.isEmpty || ContinuousClock.now > deadline { return problems }
-            try await ContinuousClock().sleep(for: .milliseconds(50))
+            if problems.isEmpty || clock.steady() > deadline { return problems }
+            try await clock.sleep(for: .milliseconds(50))
         }
     }
 

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 
@@ -16,7 +17,8 @@ struct BackgroundProcess {
         let (reading, writing) = try Descriptor.pipe()
         try reading.setNonblocking(true)
         let child = try self.spawn(report: writing)
-        let deadline = ContinuousClock.now + Self.startTime
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.startTime
         while !ReadyReport.hasArrived(in: reading) {
             for line in follower.newLines() { self.console.line(line) }
             var status: Int32 = 0
@@ -24,14 +26,14 @@ struct BackgroundProcess {
                 for line in follower.newLines() { self.console.line(line) }
                 throw BootstrapError(.process, "the cluster ended while starting; its log is \(self.layout.logFile)")
             }
-            guard ContinuousClock.now < deadline else {
+            guard clock.steady() < deadline else {
                 throw BootstrapError(
                     .notReady,
                     "the cluster is not ready after \(Self.startTime); process \(child) still tries, "
                         + "and its log is \(self.layout.logFile)"
                 )
             }
-            try await ContinuousClock().sleep(for: Self.pollInterval)
+            try await clock.sleep(for: Self.pollInterval)
         }
         for line in follower.newLines() { self.console.line(line) }
     }

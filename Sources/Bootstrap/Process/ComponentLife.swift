@@ -1,21 +1,21 @@
+internal import Core
+
 /// Decides when a component that ended starts anew, and whether it is well. Pure.
 struct ComponentLife {
-    typealias Moment = ContinuousClock.Instant
-
     /// The uptime after which a component that failed counts as healthy again.
     static let steadyTime = Duration.seconds(10)
     private static let pause = (first: Duration.milliseconds(500), last: Duration.seconds(30))
 
-    private var startedAt: Moment?
+    private var startedAt: Instant?
     private var lastFailure: String?
     private var nextPause = Self.pause.first
 
-    mutating func started(now: Moment) {
+    mutating func started(now: Instant) {
         self.startedAt = now
     }
 
     /// The component ended; returns how long to wait before it starts anew.
-    mutating func ended(_ cause: any Error, now: Moment) -> Duration {
+    mutating func ended(_ cause: any Error, now: Instant) -> Duration {
         if self.isSteady(now: now) { self.nextPause = Self.pause.first }
         self.startedAt = nil
         self.lastFailure = "\(cause)"
@@ -24,11 +24,11 @@ struct ComponentLife {
     }
 
     /// The reason the component is unhealthy; nil when it is healthy.
-    func failure(now: Moment) -> String? {
+    func failure(now: Instant) -> String? {
         self.isSteady(now: now) ? nil : self.lastFailure
     }
 
-    private func isSteady(now: Moment) -> Bool {
+    private func isSteady(now: Instant) -> Bool {
         self.startedAt.map { now - $0 >= Self.steadyTime } ?? false
     }
 }

@@ -1,9 +1,12 @@
+internal import Core
 internal import Glibc
 internal import Synchronization
 
 /// The terminal: steps with their times, each line written whole. State: `Mutex`.
 package final class Console: Sendable {
-    private let start = ContinuousClock.now
+    private static let clock = SystemWallClock()
+
+    private let start = Console.clock.steady()
     private let lock = Mutex(())
 
     /// A console whose time begins now.
@@ -11,10 +14,10 @@ package final class Console: Sendable {
 
     /// Runs a step, and says how long it took.
     package func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
-        let begin = ContinuousClock.now
+        let begin = Self.clock.steady()
         do {
             let result = try await body()
-            self.line("  ✓ \(Self.padded(name)) \(Self.text(ContinuousClock.now - begin))")
+            self.line("  ✓ \(Self.padded(name)) \(Self.text(Self.clock.steady() - begin))")
             return result
         } catch {
             self.line("  ✗ \(Self.padded(name)) \(error)")
@@ -40,7 +43,7 @@ package final class Console: Sendable {
 
     /// The time since the console was made, as text.
     package var elapsed: String {
-        Self.text(ContinuousClock.now - self.start)
+        Self.text(Self.clock.steady() - self.start)
     }
 
     private static func padded(_ name: String) -> String {

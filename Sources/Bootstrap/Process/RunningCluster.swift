@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -37,15 +38,16 @@ struct RunningCluster {
                     + "containers go on running meanwhile"
             )
         }
-        let deadline = ContinuousClock.now + Self.patience
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.patience
         while let problem = await self.problem() {
             let layout = ClusterLayout(self.options)
             guard ProcessLock.holder(path: layout.pidFile) == self.process else { return false }
-            guard problem.mayPass, ContinuousClock.now < deadline else {
+            guard problem.mayPass, clock.steady() < deadline else {
                 let state = "the cluster is running (process \(self.process)), but is not ready: \(problem.text)"
                 throw BootstrapError(.notReady, "\(state); its log is \(layout.logFile)")
             }
-            try await ContinuousClock().sleep(for: Self.pollInterval)
+            try await clock.sleep(for: Self.pollInterval)
         }
         return true
     }

@@ -10,46 +10,48 @@ final class Supervisor: Sendable {
     private struct State {
         var lives: [String: ComponentLife] = [:]
         /// Nil: until `didStart()`.
-        var startEnds: ComponentLife.Moment?
+        var startEnds: Instant?
     }
 
+    private let clock: any WallClock
     private let state: Mutex<State>
 
     /// - Parameter startTime: how long the start takes; nil: until `didStart()`.
-    init(startTime: Duration? = nil) {
-        self.state = Mutex(State(startEnds: startTime.map { ContinuousClock.now + $0 }))
+    init(startTime: Duration? = nil, clock: any WallClock = SystemWallClock()) {
+        self.clock = clock
+        self.state = Mutex(State(startEnds: startTime.map { clock.steady() + $0 }))
     }
 
     /// All is started.
     func didStart() {
-        self.state.withLock { $0.startEnds = .now }
+        self.state.withLock { $0.startEnds = self.clock.steady() }
     }
 
     /// Runs a component until the task is cancelled.
     func run(_ name: String, logger: Logger, _ body: @Sendable () async throws -> Void) async throws {
         while true {
-            self.change(name) { $0.started(now: .now) }
+            self.change(name) { $0.started(now: self.clock.steady()) }
             let cause = await Self.cause(ofEndOf: name, body)
             try Task.checkCancellation()
-            let pause = self.change(name) { $0.ended(cause, now: .now) }
+            let pause = self.change(name) { $0.ended(cause, now: self.clock.steady()) }
             if self.isStarting { throw cause }
             logger.error(
                 "component ended, and starts anew",
                 metadata: [LogKey.component: "\(name)", LogKey.error: "\(cause)", LogKey.duration: "\(pause)"]
             )
-            try await ContinuousClock().sleep(for: pause)
+            try await self.clock.sleep(for: pause)
         }
     }
 
     /// Every component, by name, with why it is not well.
     var health: [(name: String, failure: String?)] {
         self.state.withLock { state in
-            state.lives.sorted { $0.key < $1.key }.map { ($0.key, $0.value.failure(now: .now)) }
+            state.lives.sorted { $0.key < $1.key }.map { ($0.key, $0.value.failure(now: self.clock.steady())) }
         }
     }
 
     private var isStarting: Bool {
-        self.state.withLock { state in state.startEnds.map { ContinuousClock.now < $0 } ?? true }
+        self.state.withLock { state in state.startEnds.map { self.clock.steady() < $0 } ?? true }
     }
 
     private func change<Result>(_ name: String, _ edit: (inout ComponentLife) -> Result) -> Result {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 internal import Logging
@@ -83,10 +84,11 @@ struct ClusterTeardown {
     private func endProcess(_ layout: ClusterLayout) async throws {
         guard let process = ProcessLock.holder(path: layout.pidFile) else { return }
         kill(process, SIGTERM)
-        let deadline = ContinuousClock.now + Self.endTime
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.endTime
         while ProcessLock.holder(path: layout.pidFile) != nil {
-            if ContinuousClock.now > deadline { kill(process, SIGKILL) }
-            try await ContinuousClock().sleep(for: .milliseconds(20))
+            if clock.steady() > deadline { kill(process, SIGKILL) }
+            try await clock.sleep(for: .milliseconds(20))
         }
     }
 

@@ -1,3 +1,4 @@
+internal import Core
 internal import Foundation
 internal import Glibc
 
@@ -23,13 +24,14 @@ enum ControlGroups {
         let groups = below.sorted().reversed().map { "\(directory)/\($0)" }.filter {
             FileManager.default.fileExists(atPath: $0, isDirectory: &isDirectory) && isDirectory.boolValue
         }
-        let deadline = ContinuousClock.now + Self.emptyingTime
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.emptyingTime
         for group in groups + [directory] {
             while rmdir(group) != 0, errno != ENOENT {
-                guard errno == EBUSY, ContinuousClock.now < deadline else {
+                guard errno == EBUSY, clock.steady() < deadline else {
                     throw BootstrapError(.file, "remove \(group): \(String(cString: strerror(errno)))")
                 }
-                try await ContinuousClock().sleep(for: .milliseconds(20))
+                try await clock.sleep(for: .milliseconds(20))
             }
         }
     }

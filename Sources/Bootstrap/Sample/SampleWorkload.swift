@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -14,6 +15,7 @@ struct SampleWorkload {
     private static let nodePort = 30080
     private static let startTime = Duration.seconds(90)
     private static let pollInterval = Duration.milliseconds(50)
+    private static let clock = SystemWallClock()
 
     let options: ClusterOptions
     let console: Console
@@ -44,18 +46,18 @@ struct SampleWorkload {
     }
 
     private func waitForReplicas(_ client: KubernetesClient) async throws {
-        let deadline = ContinuousClock.now + Self.startTime
+        let deadline = Self.clock.steady() + Self.startTime
         while true {
             let current = try await client.get(AppsV1.Deployment.self, namespace: "default", name: Self.name)
             if Int(current.status.readyReplicas) == Self.replicas { return }
-            guard ContinuousClock.now < deadline else {
+            guard Self.clock.steady() < deadline else {
                 let ready = current.status.readyReplicas
                 throw BootstrapError(
                     .notReady,
                     "\(ready) of \(Self.replicas) replicas are ready after \(Self.startTime)"
                 )
             }
-            try await ContinuousClock().sleep(for: Self.pollInterval)
+            try await Self.clock.sleep(for: Self.pollInterval)
         }
     }
 
@@ -65,7 +67,7 @@ struct SampleWorkload {
             if let answer = await Self.ask(host: host, port: port, logger: self.logger) {
                 answers.insert(answer)
             } else {
-                try await ContinuousClock().sleep(for: Self.pollInterval)
+                try await Self.clock.sleep(for: Self.pollInterval)
             }
         }
         guard answers.count == Self.replicas else {

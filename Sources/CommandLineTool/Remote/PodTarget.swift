@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -67,7 +68,7 @@ struct PodTarget: Sendable {
                 return nil
             }
             group.addTask {
-                try await Task.sleep(for: timeout)
+                try await SystemWallClock().sleep(for: timeout)
                 return nil
             }
             defer { group.cancelAll() }

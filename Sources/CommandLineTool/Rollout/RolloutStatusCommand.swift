@@ -29,7 +29,7 @@ struct RolloutStatusCommand: SessionCommand {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { try await Self.follow(workload, revision: revision, watches: true, session) }
                 group.addTask {
-                    try await Task.sleep(for: .nanoseconds(nanoseconds))
+                    try await SystemWallClock().sleep(for: .nanoseconds(nanoseconds))
                     throw CommandError("timed out waiting for the condition")
                 }
                 defer { group.cancelAll() }

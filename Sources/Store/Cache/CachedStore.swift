@@ -1,3 +1,4 @@
+internal import Core
 package import Logging
 internal import MVCC
 internal import Synchronization
@@ -39,7 +40,7 @@ package final class CachedStore: Sendable {
             group.addTask { await self.follow(watch) }
             group.addTask {
                 while true {
-                    try await ContinuousClock().sleep(for: Self.progressInterval)
+                    try await SystemWallClock().sleep(for: Self.progressInterval)
                     self.state.withLock { $0.watch }?.requestProgress()
                 }
             }
@@ -74,7 +75,7 @@ package final class CachedStore: Sendable {
                 self.logger.warning("the copy of the store is begun anew", metadata: ["error": "\(error)"])
             }
             self.drop()
-            try? await ContinuousClock().sleep(for: Self.pauseAfterFailure)
+            try? await SystemWallClock().sleep(for: Self.pauseAfterFailure)
         }
         self.drop()
     }

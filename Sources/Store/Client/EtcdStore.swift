@@ -1,3 +1,4 @@
+internal import Core
 package import Logging
 internal import RPC
 package import Transport
@@ -52,7 +53,8 @@ package final class EtcdStore: Sendable {
         _ isRepeatable: (StoreError) -> Bool,
         _ call: (_ client: GRPCClient, _ server: Int, _ timeout: Duration) async throws -> Response
     ) async throws -> Response {
-        let start = ContinuousClock.now
+        let clock = SystemWallClock()
+        let start = clock.steady()
         var failures = 0
         var pause = Self.pauses.first
         while true {
@@ -66,8 +68,8 @@ package final class EtcdStore: Sendable {
                 failures += 1
                 guard isRepeatable(error) else { throw error }
                 guard failures.isMultiple(of: self.endpoints.count) else { continue }
-                guard start.duration(to: .now) + pause < self.repeatFor else { throw error }
-                try await ContinuousClock().sleep(for: pause)
+                guard (clock.steady() - start) + pause < self.repeatFor else { throw error }
+                try await clock.sleep(for: pause)
                 pause = min(pause * 2, Self.pauses.longest)
             }
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import RPC
 
 /// The lease under which a call of the Lock or the Election service holds its key.
@@ -11,7 +12,7 @@ struct ConcurrencyLease: Sendable {
     private static let renewalInterval = Duration.seconds(20)
 
     let member: StoreMember
-    let clock: any Clock<Duration>
+    let clock: any WallClock
 
     /// Runs `body` with the lease `wanted`, or with a new one if that is 0; a new one ends with a body that fails. As
     /// in etcd that needs no permission; but a token, if there is one, must be good.

@@ -1,3 +1,4 @@
+internal import Core
 internal import MVCC
 internal import RPC
 internal import Wire
@@ -7,7 +8,7 @@ struct EtcdElectionService: Sendable {
     let member: StoreMember
     let leases: ConcurrencyLease
 
-    init(member: StoreMember, clock: any Clock<Duration>) {
+    init(member: StoreMember, clock: any WallClock) {
         self.member = member
         self.leases = ConcurrencyLease(member: member, clock: clock)
     }

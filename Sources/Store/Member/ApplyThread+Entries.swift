@@ -1,3 +1,4 @@
+internal import Core
 internal import MVCC
 internal import Raft
 internal import Storage
@@ -92,12 +93,13 @@ extension ApplyThread {
         self.leases = applier.leases
         outcome.auth = applier.auth
         self.alarms = applier.alarms
-        let start = ContinuousClock.now
+        let clock = SystemWallClock()
+        let start = clock.steady()
         try self.context.checkRoom()
         try change.commit()
         self.checkpoints.didCommit()
         let metrics = self.context.status.metrics
-        metrics.stateCommit.record(ContinuousClock.now - start)
+        metrics.stateCommit.record(clock.steady() - start)
         metrics.puts.add(UInt64(applier.putCount), ordering: .relaxed)
         metrics.deletes.add(UInt64(applier.deleteCount), ordering: .relaxed)
         return outcome

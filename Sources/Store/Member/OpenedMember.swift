@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import MVCC
 internal import Raft
@@ -79,7 +80,7 @@ struct OpenedMember {
                 cluster: identity.cluster,
                 inbox: logInbox,
                 snapshots: snapshots,
-                clock: ContinuousClock(),
+                clock: SystemWallClock(),
                 logger: logger
             )
             return PeerNetwork(NodeID(identity.member), tls: cluster.tls, book: book, context: context)

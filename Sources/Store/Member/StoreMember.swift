@@ -1,3 +1,4 @@
+internal import Core
 package import Logging
 internal import MVCC
 internal import Raft
@@ -61,7 +62,7 @@ package final class StoreMember: Sendable {
             } catch let error as StoreError where error.isFullDisk {
                 if !isWaiting { logger.error("the store starts once there is room", metadata: ["error": "\(error)"]) }
                 isWaiting = true
-                try await ContinuousClock().sleep(for: .seconds(1))
+                try await SystemWallClock().sleep(for: .seconds(1))
             }
         }
     }

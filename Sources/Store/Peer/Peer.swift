@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import RPC
 internal import Raft
@@ -12,7 +13,7 @@ final class Peer: Sendable {
         let cluster: UInt64
         let inbox: Mailbox<LogThread.Item>
         let snapshots: SnapshotFiles
-        let clock: any Clock<Duration>
+        let clock: any WallClock
         let logger: Logger
     }
 

@@ -1,3 +1,4 @@
+internal import Core
 internal import MVCC
 internal import RPC
 internal import Wire
@@ -5,7 +6,7 @@ internal import Wire
 /// etcdserverpb.KV on a member. Reads, puts and transactions are answered without a task for each.
 struct EtcdKVService: Sendable {
     let member: StoreMember
-    let clock: any Clock<Duration>
+    let clock: any WallClock
 
     func register(on router: GRPCRouter) {
         router.registerDirect(Etcd.KVService.range.path) { bytes, call in try self.range(bytes, call) }

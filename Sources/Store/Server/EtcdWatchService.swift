@@ -1,3 +1,4 @@
+internal import Core
 internal import RPC
 internal import Synchronization
 internal import Wire
@@ -8,7 +9,7 @@ struct EtcdWatchService: Sendable {
     static let progressInterval = Duration.seconds(600)
 
     let member: StoreMember
-    let clock: any Clock<Duration>
+    let clock: any WallClock
 
     func register(on router: GRPCRouter) {
         let requirement = LeaderRequirement(presence: self.member.status.leaderPresence)

@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 package import Logging
 internal import RPC
 package import Transport
@@ -38,7 +38,7 @@ package final class StoreServer: Sendable {
     package init(
         _ configuration: Configuration,
         member: StoreMember,
-        clock: any Clock<Duration> = ContinuousClock(),
+        clock: any WallClock = SystemWallClock(),
         logger: Logger
     ) throws {
         let access = EtcdAccess(member: member)

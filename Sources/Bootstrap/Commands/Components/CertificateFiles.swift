@@ -45,7 +45,7 @@ final class CertificateFiles: Sendable {
 
     /// Reads the files again and again until the task is cancelled.
     func run() async {
-        while (try? await ContinuousClock().sleep(for: Self.interval)) != nil { self.check() }
+        while (try? await SystemWallClock().sleep(for: Self.interval)) != nil { self.check() }
     }
 
     /// Reads the files once. While a certificate and its key do not fit each other the old ones stay in use.
