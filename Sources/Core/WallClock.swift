@@ -10,6 +10,10 @@ package protocol WallClock: Sendable {
 
     /// Suspends the task for `duration` of steady time; throws `CancellationError` if the task is cancelled.
     func sleep(for duration: Duration) async throws
+
+    /// Suspends periodic work until its next turn, which comes after `interval` at the latest: a clock may bring it
+    /// forward to share a wake-up (`CoalescingClock`). Missed turns are not made up for. Throws as `sleep` does.
+    func tick(every interval: Duration) async throws
 }
 
 extension WallClock {
@@ -18,6 +22,9 @@ extension WallClock {
 
     /// Sleeps in real time.
     package func sleep(for duration: Duration) async throws { try await ContinuousClock().sleep(for: duration) }
+
+    /// Sleeps for the whole interval.
+    package func tick(every interval: Duration) async throws { try await self.sleep(for: interval) }
 }
 
 /// The system's clock.

@@ -250,6 +250,7 @@ final class KubeletSession: Sendable {
         )
         let reporter = NodeReporter(
             client: cluster.client,
+            informer: cluster.api.nodeInformer,
             context: self.context,
             pressure: self.pressure,
             shutdown: self.shutdown,

@@ -78,8 +78,8 @@ package struct ServiceProxy: Sendable {
             return true
         }
 
-        func wait(atMost duration: Duration, on clock: any WallClock) async {
-            if !self.isThere.load(ordering: .acquiring) { await self.bell.wait(atMost: duration, on: clock) }
+        func wait(orTickEvery interval: Duration, on clock: any WallClock) async {
+            if !self.isThere.load(ordering: .acquiring) { await self.bell.wait(orTickEvery: interval, on: clock) }
         }
     }
 
@@ -109,7 +109,7 @@ package struct ServiceProxy: Sendable {
                     kept = (rules, ports)
                 }
                 retryDelay = Self.retryDelay.first
-                await news.wait(atMost: Self.checkInterval, on: self.clock)
+                await news.wait(orTickEvery: Self.checkInterval, on: self.clock)
             } catch {
                 try Task.checkCancellation()
                 self.logger.error("rules were not applied", metadata: ["error": "\(error)"])

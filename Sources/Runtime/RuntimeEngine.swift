@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 
 /// The runtime's parts, put together; each knows only parts that are made before it. Requests come from `CRIService`,
@@ -19,8 +20,8 @@ final class RuntimeEngine: Sendable {
     let verbose: VerboseInfo
     let recovery: RuntimeRecovery
 
-    init(_ configuration: RuntimeConfiguration, logger: Logger) throws {
-        let context = try RuntimeContext(configuration, logger: logger)
+    init(_ configuration: RuntimeConfiguration, clock: any WallClock = SystemWallClock(), logger: Logger) throws {
+        let context = try RuntimeContext(configuration, clock: clock, logger: logger)
         let records = try RecordStore(paths: context.paths)
         try context.paths.restrict()
         (self.context, self.records) = (context, records)

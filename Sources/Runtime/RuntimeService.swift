@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 internal import Linux
 package import Logging
 internal import RPC
@@ -11,12 +11,13 @@ package final class RuntimeService: Sendable {
     private let logger: Logger
 
     /// Opens the records and images; nothing runs yet.
-    package init(_ configuration: RuntimeConfiguration, logger: Logger) throws {
+    package init(_ configuration: RuntimeConfiguration, clock: any WallClock = SystemWallClock(), logger: Logger) throws
+    {
         self.configuration = configuration
         self.logger = logger
         try Files.makeDirectories(configuration.root, mode: 0o700)
         try Files.makeDirectories(configuration.state, mode: 0o711)
-        self.engine = try RuntimeEngine(configuration, logger: logger)
+        self.engine = try RuntimeEngine(configuration, clock: clock, logger: logger)
     }
 
     /// The images, for whoever shares the process.

@@ -243,6 +243,26 @@ struct ClusterIdentityTests {
         }
     }
 
+    /// A look skips the verification while nothing has changed, and only then.
+    @Test func aLookNoticesChangedFilesAndPassedTime() async throws {
+        try await Self.with { files in
+            let identity = try await files.start(Self.start)
+            var renewal = CertificateRenewal(identity)
+            for path in ["\(files.pki)/etcd/ca.key", "\(files.pki)/scheduler.crt", files.options.kubeconfigPath] {
+                renewal.look(now: Self.start)
+                let text = try #require(try KeyFile.read(path))
+                try FileManager.default.removeItem(atPath: path)
+                renewal.look(now: Self.start)
+                #expect(try KeyFile.read(path) == text, "\(path)")
+            }
+            renewal.look(now: Self.start)
+            #expect(identity.isSaved)
+            let before = Self.serial(identity)
+            renewal.look(now: Self.start + Self.day * 300)
+            #expect(zip(before, Self.serial(identity)).allSatisfy { $0 != $1 })
+        }
+    }
+
     @Test func oneFailureHoldsUpNothingElse() async throws {
         try await Self.with { files in
             let identity = try await files.start(Self.start)

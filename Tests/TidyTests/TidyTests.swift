@@ -55,12 +55,15 @@ struct TidyTests {
         #expect(found.isEmpty, "\(found.joined(separator: "\n"))")
     }
 
-    @Test func componentsUseTheClockTheyAreGiven() {
-        let targets: Set = [
-            "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
-        ]
-        let found = SourceTree.sources.filter { targets.contains($0.target) }.flatMap { file in
-            file.code.compactMap { number, text in text.contains("ContinuousClock") ? "\(file.path):\(number)" : nil }
+    /// Benchmarks keep their stopwatches: they measure real time by nature.
+    @Test func timeAboveTheDriversGoesThroughTheClockPort() {
+        let files = SourceTree.sources.filter { file in
+            (ModuleMap.places[file.target]?.layer ?? 0) > 3 && !file.path.hasPrefix("Sources/Bootstrap/Bench/")
+        }
+        let found = files.flatMap { file in
+            file.code.compactMap { number, text in
+                text.contains("ContinuousClock") || text.contains("Task.sleep") ? "\(file.path):\(number)" : nil
+            }
         }
         #expect(found.isEmpty, "use the component's `WallClock`:\n\(found.joined(separator: "\n"))")
     }

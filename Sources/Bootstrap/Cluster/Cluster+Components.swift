@@ -73,7 +73,8 @@ extension Cluster {
 
     private func runRuntime() async throws {
         try self.keepNetworkConfiguration()
-        try await RuntimeService(self.layout.runtimeConfiguration, logger: self.logger(of: "runtime")).run()
+        let logger = self.logger(of: "runtime")
+        try await RuntimeService(self.layout.runtimeConfiguration, clock: self.clock, logger: logger).run()
     }
 
     private func runKubelet() async throws {

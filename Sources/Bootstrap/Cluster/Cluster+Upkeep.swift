@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Runtime
@@ -11,17 +12,30 @@ extension Cluster {
     /// server looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
     /// `CertificateRenewal` after keys and the kubeconfig.
     func keepRestored() async throws {
-        while true {
-            try await ContinuousClock().sleep(for: Self.upkeepInterval)
-            await self.restore()
+        let informers = SharedInformers(
+            client: self.ownClient,
+            clock: self.clock,
+            seed: .random(in: 0...UInt64.max),
+            logger: self.logger(of: "upkeep")
+        )
+        let caches = try DefaultObjects.Caches(informers)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addPart("upkeep") {
+                while true {
+                    try await self.clock.tick(every: Self.upkeepInterval)
+                    await self.restore(caches: caches)
+                }
+            }
+            try await group.next()
         }
     }
 
     /// Brings back what is missing or changed by now. What cannot be brought back keeps nothing else from it.
-    func restore() async {
+    func restore(caches: DefaultObjects.Caches? = nil) async {
         await self.attempt { try await PodBridge(options: self.options).ensure() }
         await self.attempt { try self.keepNetworkConfiguration() }
-        await self.attempt { try await DefaultObjects(options: self.options).keep(self.ownClient) }
+        await self.attempt { try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches) }
     }
 
     /// Writes the configuration that CNI plugins read, where it says something else.

@@ -19,7 +19,7 @@ package struct Cluster: Sendable {
     let identity: ClusterIdentity
     let console: Console
     let logger: Logger
-    let clock = SystemWallClock()
+    let clock = CoalescingClock.system
     let supervisor = Supervisor()
     /// For what the cluster does by itself, told from people in the audit log.
     let ownClient: KubernetesClient
@@ -55,7 +55,7 @@ package struct Cluster: Sendable {
             let last = try await self.nodeReport()
             if last?.lastHeartbeatTime.seconds == self.clock.now().secondsSinceEpoch {
                 // Reports have the time in whole seconds: one of this second could not be told from the last one.
-                try await ContinuousClock().sleep(for: .seconds(1))
+                try await self.clock.sleep(for: .seconds(1))
             }
             await self.restore()
             for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
@@ -110,7 +110,7 @@ package struct Cluster: Sendable {
             } catch let error as StatusError where error.isNotFound {
                 return nil
             } catch {
-                try await ContinuousClock().sleep(for: Self.pollInterval)
+                try await self.clock.sleep(for: Self.pollInterval)
             }
         }
     }
@@ -120,7 +120,7 @@ package struct Cluster: Sendable {
         while true {
             let report = try await self.nodeReport()
             if report?.status == "True", report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
-            try await ContinuousClock().sleep(for: Self.pollInterval)
+            try await self.clock.sleep(for: Self.pollInterval)
         }
     }
 
@@ -141,6 +141,7 @@ package struct Cluster: Sendable {
         self.options.admission.apply(to: &configuration)
         configuration.serviceCIDR = self.options.serviceRange.description
         configuration.advertiseAddress = self.options.nodeAddress
+        configuration.clock = self.clock
         configuration.runsControlLoops = true
         configuration.componentHealth = { self.supervisor.health }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))

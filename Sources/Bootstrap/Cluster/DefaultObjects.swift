@@ -5,14 +5,27 @@ internal import Wire
 /// The service of the cluster's DNS server, which is this process, and who may join the cluster. All else that a
 /// cluster has from its first moment the API server makes itself.
 struct DefaultObjects: Sendable {
+    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    struct Caches: Sendable {
+        let bindings: Informer<RBACV1.ClusterRoleBinding>
+        let service: Informer<CoreV1.Service>
+        let slice: Informer<DiscoveryV1.EndpointSlice>
+
+        init(_ informers: SharedInformers) throws {
+            self.bindings = try informers.informer()
+            self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
+            self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
+        }
+    }
+
     private static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
 
     let options: ClusterOptions
 
     /// Makes what is missing, and corrects what was changed.
-    func keep(_ client: KubernetesClient) async throws {
+    func keep(_ client: KubernetesClient, caches: Caches?) async throws {
         for binding in Self.bindings {
-            try await Self.keep(binding, client) { found in
+            try await Self.keep(binding, client, cache: caches?.bindings) { found in
                 guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
                 guard found.roleRef == binding.roleRef else { return nil }
                 var right = found
@@ -21,7 +34,7 @@ struct DefaultObjects: Sendable {
             }
         }
         let (service, slice) = (self.dnsService, self.dnsSlice)
-        let kept = try await Self.keep(service, client) { found in
+        let kept = try await Self.keep(service, client, cache: caches?.service) { found in
             // With a selector it has been given other endpoints.
             guard found.spec.selector.isEmpty else { return found }
             guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
@@ -31,7 +44,7 @@ struct DefaultObjects: Sendable {
             return right
         }
         guard kept.spec.selector.isEmpty else { return }
-        try await Self.keep(slice, client) { found in
+        try await Self.keep(slice, client, cache: caches?.slice) { found in
             var right = found
             right.metadata.labels.merge(slice.metadata.labels) { $1 }
             right.endpoints = slice.endpoints
@@ -47,9 +60,12 @@ struct DefaultObjects: Sendable {
     private static func keep<T: TypedMessage>(
         _ wanted: T,
         _ client: KubernetesClient,
+        cache: Informer<T>?,
         correct: (T) -> T?
     ) async throws -> T {
         let (namespace, name) = (wanted.objectMeta.namespace.nonEmpty, wanted.objectMeta.name)
+        let key = ObjectKey(namespace: wanted.objectMeta.namespace, name: name)
+        if let cached = cache?.get(key), correct(cached)?.underlying == cached.underlying { return cached }
         do {
             let found = try await client.get(T.self, namespace: namespace, name: name)
             if let right = correct(found) {

@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import Linux
 internal import Subprocess
 
 #if canImport(System)
@@ -16,7 +17,7 @@ struct PodBridge {
     /// Makes what is missing, on a machine that has no other address.
     func ensure() async throws {
         let (name, gateway) = (self.options.bridgeName, self.options.podGateway)
-        guard self.options.nodeAddress == gateway else { return }
+        guard self.options.nodeAddress == gateway, !self.isInPlace else { return }
         if if_nametoindex(name) == 0 {
             // A bridge without an address of its own changes it with every pod, which neighbours notice late.
             let bytes = (IPAddress(gateway)?.bytes ?? []).map { String($0, radix: 16) }
@@ -28,6 +29,21 @@ struct PodBridge {
         try await Self.ip("link", "set", name, "up")
         // Packets to services must have a way to go before the proxy's rules can send them elsewhere.
         try await Self.ip("route", "replace", self.options.serviceRange.description, "dev", name)
+    }
+
+    /// True if the bridge has its address and both routes, which the kernel drops when it goes down.
+    private var isInPlace: Bool {
+        guard let table = try? Files.read("/proc/net/route"), let host = try? HostLinks() else { return false }
+        let routes = String(decoding: table, as: UTF8.self).split(separator: "\n").compactMap { line -> CIDR? in
+            // The interface, the destination and, as the eighth, the mask; in hexadecimal and network order.
+            let fields = line.split(separator: "\t")
+            guard fields.count > 7, fields[0] == self.options.bridgeName,
+                let destination = UInt32(fields[1], radix: 16), let mask = UInt32(fields[7], radix: 16)
+            else { return nil }
+            return CIDR("\(IPAddress(ipv4Number: UInt32(bigEndian: destination)))/\(mask.nonzeroBitCount)")
+        }
+        return host.addresses.contains(self.options.podGateway) && routes.contains(self.options.nodePodRange)
+            && routes.contains(self.options.serviceRange)
     }
 
     private static func ip(_ arguments: String...) async throws {

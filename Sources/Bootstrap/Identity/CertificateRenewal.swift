@@ -5,11 +5,15 @@ internal import Logging
 /// Keeps the cluster's certificates valid while it runs, and the files of them and of its authorities there.
 struct CertificateRenewal {
     private static let interval = Duration.seconds(20)
+    /// The longest time for which unchanged certificates are not verified again.
+    private static let verificationInterval = Duration.seconds(3600)
     private static let noticeInterval = Duration.seconds(86_400)
 
     private let identity: ClusterIdentity
     private var notices: [String] = []
     private var noticesAt: Instant?
+    /// The time of the last verification, and the text that the kubeconfig had before it.
+    private var verified: (at: Instant, kubeconfig: String)?
 
     init(_ identity: ClusterIdentity) {
         self.identity = identity
@@ -20,11 +24,14 @@ struct CertificateRenewal {
         var renewal = self
         // Short enough for several looks in the last third of a certificate's life.
         let interval = min(Self.interval, self.identity.options.certificateValidity / 24)
-        while (try? await ContinuousClock().sleep(for: interval)) != nil { renewal.look(now: clock.now()) }
+        while (try? await clock.tick(every: interval)) != nil { renewal.look(now: clock.now()) }
     }
 
     /// Looks after them once. Tells what the operator should know: what is new at once, and all once a day.
     mutating func look(now: Instant) {
+        let kubeconfig = try? KeyFile.read(self.identity.options.kubeconfigPath)
+        guard self.needsVerification(kubeconfig: kubeconfig, now: now) else { return }
+        self.verified = kubeconfig.map { (now, $0) }
         let notices = self.identity.tend(now: now)
         let isDue = self.noticesAt.map { now < $0 || now >= $0 + Self.noticeInterval } ?? true
         if isDue { self.noticesAt = now }
@@ -32,5 +39,12 @@ struct CertificateRenewal {
             self.identity.logger.warning("certificates need attention", metadata: ["reason": "\(notice)"])
         }
         self.notices = notices
+    }
+
+    /// False if the last verification is recent, found all well, and no file has changed since.
+    private func needsVerification(kubeconfig: String?, now: Instant) -> Bool {
+        guard let verified, self.notices.isEmpty, kubeconfig == verified.kubeconfig else { return true }
+        let ageMax = min(Self.verificationInterval, self.identity.options.certificateValidity / 48)
+        return now < verified.at || now - verified.at >= ageMax || !self.identity.isSaved
     }
 }

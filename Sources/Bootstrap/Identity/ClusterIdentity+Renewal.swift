@@ -35,6 +35,20 @@ extension ClusterIdentity {
         return notices
     }
 
+    /// True if the files of all authorities and certificates hold what is in use. Parses nothing.
+    var isSaved: Bool {
+        let directory = ClusterLayout(self.options).pki
+        func saved(_ name: String) -> KeyPair? {
+            try? KeyPair.read(certificatePath: "\(directory)/\(name).crt", keyPath: "\(directory)/\(name).key")
+        }
+        return ClusterCertificate.allCases.allSatisfy { saved($0.path) == self.certificate($0).pair }
+            && ClusterAuthority.allCases.allSatisfy { name in
+                let authority = self.authority(name)
+                let inUse = KeyPair(certificatePEM: authority.certificatePEM, privateKeyPEM: authority.privateKeyPEM)
+                return saved(name.rawValue) == inUse
+            }
+    }
+
     /// A certificate that is good: what its files hold, what is in use, or a new one.
     func pair(_ certificate: ClusterCertificate, inUse: KeyPair?, now: Instant) throws -> KeyPair {
         let path = "\(ClusterLayout(self.options).pki)/\(certificate.path)"

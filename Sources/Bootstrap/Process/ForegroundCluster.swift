@@ -22,7 +22,9 @@ struct ForegroundCluster {
         let cluster = try await Cluster(self.options, console: self.console, logger: self.logger)
         try await ComponentRun.untilSignalled {
             try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addPart("log rotation") { try await LogRotation(path: layout.logFile).run() }
+                group.addPart("log rotation") {
+                    try await LogRotation(path: layout.logFile).run(clock: CoalescingClock.system)
+                }
                 group.addPart("cluster") {
                     try await cluster.run {
                         self.console.line(

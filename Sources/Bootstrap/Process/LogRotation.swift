@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 
@@ -14,9 +15,9 @@ struct LogRotation: Sendable {
     var outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]
 
     /// Looks after the log until cancelled.
-    func run() async throws {
+    func run(clock: any WallClock) async throws {
         while true {
-            try await ContinuousClock().sleep(for: Self.interval)
+            try await clock.tick(every: Self.interval)
             // On a full disk it is tried again.
             try? self.rotateIfLarge()
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 
 /// Gives back what many or large requests needed, once they are over: a process that is idle should be small again.
@@ -7,14 +8,15 @@ enum MemoryReturn {
     private static let bytesMax: Int64 = 32 << 20
 
     /// Looks after the process's memory until cancelled.
-    static func run() async throws {
+    static func run(clock: any WallClock) async throws {
         // What cannot be given back, as it lies between what is in use, is no reason to try again.
-        var remainder: Int64 = 0
+        var remainder: Int64?
         while true {
-            try await ContinuousClock().sleep(for: Self.interval)
+            try await clock.tick(every: Self.interval)
             let unused = CurrentProcess.unusedBytes
-            remainder = min(remainder, unused)
-            guard unused > remainder + Self.bytesMax else { continue }
+            remainder = remainder.map { min($0, unused) }
+            // The first turn gives back what the start needed, however little.
+            if let remainder, unused <= remainder + Self.bytesMax { continue }
             CurrentProcess.returnFreedMemory()
             remainder = CurrentProcess.unusedBytes
         }

@@ -63,7 +63,7 @@ final class CSIDrivers: Sendable {
     /// change either.
     func keepAnnounced() async {
         while !Task.isCancelled {
-            try? await self.clock.sleep(for: Self.announcementInterval)
+            try? await self.clock.tick(every: Self.announcementInterval)
             for driver in self.drivers.withLock({ $0.values.sorted { $0.name < $1.name } }) {
                 do {
                     try await self.announce(driver.name, driver.info)

@@ -13,7 +13,7 @@ struct ContainerCollector: Sendable {
 
     /// Collects until cancelled.
     func run() async {
-        while (try? await self.context.clock.sleep(for: Self.interval)) != nil { await self.collect() }
+        while (try? await self.context.clock.tick(every: Self.interval)) != nil { await self.collect() }
     }
 
     /// Looks once.

@@ -26,6 +26,8 @@ struct EvictionManager: Sendable {
         var machine: EvictionMachine
         /// The pod that went last, and how long the next one waits for it.
         var leaving: (uid: String, until: Instant)?
+        /// The mount point of the runtime's images, once it has told.
+        var imageFS: String?
     }
 
     /// Watches over the node until cancelled.
@@ -33,7 +35,7 @@ struct EvictionManager: Sendable {
         var state = self.begin()
         while !Task.isCancelled {
             await self.look(&state)
-            try? await self.context.clock.sleep(for: Self.interval)
+            try? await self.context.clock.tick(every: Self.interval)
         }
     }
 
@@ -50,7 +52,8 @@ struct EvictionManager: Sendable {
 
     /// Looks once, and evicts at most one pod for the node's sake.
     func look(_ state: inout State) async {
-        let usage = await self.nodeUsage()
+        if state.imageFS == nil { state.imageFS = await self.images.mountPoint() }
+        let usage = await self.nodeUsage(imageFS: state.imageFS)
         let now = self.context.clock.steady()
         let shortage = state.machine.observe(usage, now: now)
         self.pressure.pressures = state.machine.pressures
@@ -61,11 +64,11 @@ struct EvictionManager: Sendable {
         state.leaving = (uid, now + Self.evictionTime)
     }
 
-    private func nodeUsage() async -> NodeUsage {
+    private func nodeUsage(imageFS: String?) async -> NodeUsage {
         let reader = NodeUsageReader(
             system: self.context.system,
             nodeFS: self.context.configuration.rootDirectory,
-            imageFS: await self.images.mountPoint()
+            imageFS: imageFS
         )
         return (try? await FileThreads.run { reader.read() }) ?? NodeUsage()
     }
@@ -86,7 +89,7 @@ struct EvictionManager: Sendable {
             await ContainerCollector(context: self.context, pods: self.pods).collect(isShort: true)
             await self.images.removeAllUnused()
             let threshold = shortage.threshold
-            let reading = await self.nodeUsage().readings[threshold.signal]
+            let reading = await self.nodeUsage(imageFS: self.images.mountPoint()).readings[threshold.signal]
             guard let reading, threshold.isMet(by: reading) else { return nil }
         }
         let all = self.pods.pods

@@ -52,8 +52,9 @@ struct NodeUsageReader: Sendable {
 
     private static func memoryFields(_ text: String) -> [Substring: Int64] {
         var kibibytes: [Substring: Int64] = [:]
-        for line in text.split(separator: "\n") {
-            let parts = line.split(separator: " ")
+        for line in text.utf8.split(separator: UInt8(ascii: "\n")) {
+            guard line.starts(with: "Mem".utf8) || line.starts(with: "Inactive".utf8) else { continue }
+            let parts = Substring(line).split(separator: " ")
             guard parts.count >= 2 else { continue }
             kibibytes[parts[0].dropLast()] = Int64(parts[1])
         }

@@ -22,7 +22,7 @@ final class ImageCollector: Sendable {
     func run() async {
         while !Task.isCancelled {
             await self.collect()
-            try? await self.context.clock.sleep(for: Self.interval)
+            try? await self.context.clock.tick(every: Self.interval)
         }
     }
 

@@ -12,7 +12,7 @@ struct LogRotator: Sendable {
 
     func run() async {
         while !Task.isCancelled {
-            try? await self.context.clock.sleep(for: Self.interval)
+            try? await self.context.clock.tick(every: Self.interval)
             guard !Task.isCancelled else { return }
             await self.rotateAll()
         }

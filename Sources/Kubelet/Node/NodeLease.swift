@@ -41,7 +41,7 @@ final class NodeLease: Sendable {
     func run() async {
         while !Task.isCancelled {
             let pause = await self.renew()
-            try? await self.clock.sleep(for: pause)
+            try? await self.clock.tick(every: pause)
         }
     }
 

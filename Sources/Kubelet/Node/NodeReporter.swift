@@ -8,6 +8,7 @@ internal import Wire
 /// Registers the node and keeps its status up to date: at once when it changes, every five minutes when it does not.
 struct NodeReporter: Sendable {
     let client: KubernetesClient
+    let informer: Informer<CoreV1.Node>
     let context: KubeletContext
     let pressure: NodePressureBoard
     let shutdown: ShutdownBoard
@@ -31,7 +32,7 @@ struct NodeReporter: Sendable {
         var delay = Duration.milliseconds(100)
         while !Task.isCancelled {
             do {
-                try await self.report(isForced: true, isRegistration: true)
+                try await self.report(self.builder(), isForced: true, isRegistration: true)
                 return
             } catch {
                 self.context.logger.debug("could not register the node", metadata: [LogKey.error: "\(error)"])
@@ -44,14 +45,21 @@ struct NodeReporter: Sendable {
     /// Reports until cancelled.
     func run() async {
         var lastReport = self.context.clock.steady()
+        // After a write or a failure the cache may lag, so the next check asks the API server.
+        var trustsCache = false
         while !Task.isCancelled {
             // Changes are noticed sooner while the runtime is not ready: pods wait for it.
-            await self.news.wait(atMost: Self.checkInterval, on: self.context.clock)
+            await self.news.wait(orTickEvery: Self.checkInterval, on: self.context.clock)
             guard !Task.isCancelled else { return }
             do {
                 let isDue = self.lease.isLost || self.context.clock.steady() - lastReport >= Self.reportInterval
-                if try await self.report(isForced: isDue) { lastReport = self.context.clock.steady() }
+                let builder = await self.builder()
+                if !isDue, trustsCache, self.isUpToDate(builder) { continue }
+                let didWrite = try await self.report(builder, isForced: isDue)
+                if didWrite { lastReport = self.context.clock.steady() }
+                trustsCache = !didWrite
             } catch {
+                trustsCache = false
                 self.context.logger.warning("could not report the node's status", metadata: [LogKey.error: "\(error)"])
             }
         }
@@ -59,8 +67,8 @@ struct NodeReporter: Sendable {
 
     /// - Returns: whether there was something to write.
     @discardableResult
-    private func report(isForced: Bool, isRegistration: Bool = false) async throws -> Bool {
-        let builder = await self.builder()
+    private func report(_ builder: NodeStatusBuilder, isForced: Bool, isRegistration: Bool = false) async throws -> Bool
+    {
         var node = try await self.existingNode(builder)
         let now = self.context.clock.now()
         let metadata = builder.metadata(after: node.metadata, isRegistration: isRegistration)
@@ -75,6 +83,13 @@ struct NodeReporter: Sendable {
         try await self.client.updateStatus(node)
         if wasReady != Self.isReady(status) { self.announce(node, isReady: Self.isReady(status)) }
         return true
+    }
+
+    /// True if the node in the informer's cache needs no update, which spares the API server a request.
+    private func isUpToDate(_ builder: NodeStatusBuilder) -> Bool {
+        guard let node = self.informer.get(ObjectKey(name: self.configuration.nodeName)) else { return false }
+        return builder.metadata(after: node.metadata, isRegistration: false) == node.metadata
+            && !Self.differs(builder.status(previous: node.status, now: self.context.clock.now()), from: node.status)
     }
 
     private func existingNode(_ builder: NodeStatusBuilder) async throws -> CoreV1.Node {

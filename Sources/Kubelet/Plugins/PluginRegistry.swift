@@ -22,7 +22,7 @@ struct PluginRegistry: Sendable {
     let clock: any WallClock
     let logger: Logger
 
-    /// The poll interval, the same as in Kubernetes.
+    /// The poll interval while a plugin is not registered yet, the same as in Kubernetes.
     private static let interval = Duration.seconds(1)
     private static let timeout = Duration.seconds(30)
     /// The retry interval for a plugin that failed to register.
@@ -40,32 +40,44 @@ struct PluginRegistry: Sendable {
         case unwanted
         /// Registration failed: a dependency, perhaps the API server, was unavailable.
         case failed(retryAt: Instant)
+
+        var isFinal: Bool { if case .failed = self { false } else { true } }
+    }
+
+    private struct Scan {
+        /// The sockets by their paths, with their inodes: a plugin that starts again makes a new one.
+        var sockets: [String: UInt64] = [:]
+        /// True if changes to all directories will be reported.
+        var isWatched: Bool
     }
 
     /// Follows the directory until cancelled.
     func run() async {
         var known: [String: Known] = [:]
-        while !Task.isCancelled {
-            let directory = self.directory
-            let found = try? await FileThreads.run { try Self.sockets(in: directory) }
-            if let found { await self.compare(found, &known) }
-            try? await self.clock.sleep(for: Self.interval)
+        await FileWatcher.run(pollInterval: Self.interval, clock: self.clock) { watcher in
+            let scan = try? await FileThreads.run { try Self.scan(self.directory, with: watcher) }
+            guard let scan else { return false }
+            await self.compare(scan.sockets, &known)
+            return scan.isWatched && scan.sockets.keys.allSatisfy { known[$0]?.answer.isFinal ?? false }
         }
     }
 
-    /// The sockets by their paths, with their inodes: a plugin that starts again makes a new one. Blocking.
-    private static func sockets(in directory: String) throws(SyscallError) -> [String: UInt64] {
+    /// Lists and watches a directory and those below it. Blocking.
+    private static func scan(_ directory: String, with watcher: FileWatcher) throws(SyscallError) -> Scan {
         try Files.makeDirectories(directory, mode: 0o750)
-        var sockets: [String: UInt64] = [:]
+        var scan = Scan(isWatched: watcher.add(directory))
         for name in try Files.names(in: directory) where !name.hasPrefix(".") {
             let path = "\(directory)/\(name)"
             switch Files.kind(of: path) {
-            case .directory: sockets.merge(try Self.sockets(in: path)) { first, _ in first }
-            case .other: sockets[path] = Files.identity(of: path)?.inode
+            case .directory:
+                let below = try Self.scan(path, with: watcher)
+                scan.sockets.merge(below.sockets) { first, _ in first }
+                scan.isWatched = scan.isWatched && below.isWatched
+            case .other: scan.sockets[path] = Files.identity(of: path)?.inode
             default: break
             }
         }
-        return sockets
+        return scan
     }
 
     private func compare(_ found: [String: UInt64], _ known: inout [String: Known]) async {

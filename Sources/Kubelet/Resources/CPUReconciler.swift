@@ -17,7 +17,7 @@ struct CPUReconciler: Sendable {
         while !Task.isCancelled {
             await self.reconcile(&applied)
             await self.cpus.changed.wait(
-                atMost: self.context.configuration.cpuManagerReconcilePeriod,
+                orTickEvery: self.context.configuration.cpuManagerReconcilePeriod,
                 on: self.context.clock
             )
         }

@@ -24,7 +24,7 @@ struct ClockWatcher: Sendable {
     /// Calls `wasSet` each time until the task is cancelled.
     func run(_ wasSet: () -> Void) async {
         var lead = self.lead
-        while (try? await self.clock.sleep(for: Self.interval)) != nil {
+        while (try? await self.clock.tick(every: Self.interval)) != nil {
             guard self.wasSet(since: lead) else { continue }
             lead = self.lead
             wasSet()

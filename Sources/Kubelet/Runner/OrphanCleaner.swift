@@ -15,7 +15,7 @@ struct OrphanCleaner: Sendable {
     func run() async {
         while !Task.isCancelled {
             await self.clean()
-            try? await self.tools.context.clock.sleep(for: Self.interval)
+            try? await self.tools.context.clock.tick(every: Self.interval)
         }
     }
 

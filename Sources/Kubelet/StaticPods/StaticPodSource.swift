@@ -34,7 +34,7 @@ final class StaticPodSource: Sendable {
                 for pod in wanted where await !self.showMirror(of: pod) { areShown = false }
             }
             // At first the node itself may not be registered yet.
-            try? await self.context.clock.sleep(for: areShown ? Self.interval : Self.retryInterval)
+            try? await self.context.clock.tick(every: areShown ? Self.interval : Self.retryInterval)
         }
     }
 

@@ -21,7 +21,7 @@ struct VolumeExpander: Sendable {
     func run() async {
         while !Task.isCancelled {
             await self.expand()
-            try? await self.context.clock.sleep(for: Self.interval)
+            try? await self.context.clock.tick(every: Self.interval)
         }
     }
 

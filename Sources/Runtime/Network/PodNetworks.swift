@@ -68,7 +68,7 @@ final class PodNetworks: Sendable {
     /// Attaches pods anew whose links, gateway or host ports somebody took away, until the task is cancelled.
     func keepAttached() async {
         var failed: Set<String> = []
-        while (try? await self.context.clock.sleep(for: Self.networkCheckInterval)) != nil {
+        while (try? await self.context.clock.tick(every: Self.networkCheckInterval)) != nil {
             let cutOff = self.cutOffSandboxes()
             let known = failed
             failed = await withTaskGroup(of: String?.self) { group in

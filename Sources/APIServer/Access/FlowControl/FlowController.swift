@@ -15,6 +15,8 @@ final class FlowController: Sendable {
     private let clock: any WallClock
     private let start: Instant
     private let state = Mutex(FlowState())
+    /// Signals that a request was queued: no timer runs while the queues are empty.
+    private let queued = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
 
     /// Nil when the kinds of flow control are not served.
     init?(_ stored: StoredObjects, _ watchCaches: WatchCaches, totalSeats: Int, waitMax: Duration) {
@@ -37,7 +39,12 @@ final class FlowController: Sendable {
             group.addTask { await self.schemas.run() }
             group.addTask { await self.levels.run() }
             group.addTask {
-                while (try? await self.clock.sleep(for: Self.sweepInterval)) != nil { self.sweep() }
+                for await _ in self.queued.stream {
+                    repeat {
+                        guard (try? await self.clock.sleep(for: Self.sweepInterval)) != nil else { return }
+                        self.sweep()
+                    } while self.state.withLock({ $0.hasWaiting })
+                }
             }
         }
     }
@@ -66,6 +73,7 @@ final class FlowController: Sendable {
         case .starts(let ticket): return ticket
         case .refused(let ticket): throw FlowRefused(ticket: ticket)
         case .waits(let ticket):
+            self.queued.continuation.yield()
             try await self.wait(ticket)
             return ticket
         }
@@ -79,7 +87,8 @@ final class FlowController: Sendable {
 
     /// The numbers that `/metrics` shows.
     func snapshot() -> (statistics: FlowStatistics, levels: [String: FlowDispatcher.Level]) {
-        self.state.withLock { ($0.statistics, $0.dispatcher.levels) }
+        self.sweep()
+        return self.state.withLock { ($0.statistics, $0.dispatcher.levels) }
     }
 
     private func wait(_ ticket: FlowTicket) async throws {

@@ -34,6 +34,9 @@ struct FlowState {
     private var nextID: UInt64 = 0
     private var waiting: [UInt64: Place] = [:]
 
+    /// True while a request is queued.
+    var hasWaiting: Bool { !self.waiting.isEmpty }
+
     /// Takes the objects as they are now.
     mutating func configure(
         _ matcher: FlowMatcher,

@@ -24,7 +24,7 @@ final class ObjectCounts: Sendable {
     func run() async {
         repeat {
             await self.look()
-        } while (try? await self.stored.clock.sleep(for: Self.interval)) != nil
+        } while (try? await self.stored.clock.tick(every: Self.interval)) != nil
     }
 
     /// Looks now.

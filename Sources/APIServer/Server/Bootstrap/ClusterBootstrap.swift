@@ -19,8 +19,8 @@ struct ClusterBootstrap: Sendable {
 
     /// A kind of objects that is kept by itself, so that what cannot be brought back keeps nothing else from it.
     struct Step: Sendable {
-        /// A number that changes with these objects; nil: they are so few that they are looked at each time.
-        var generation: (@Sendable () -> UInt64)?
+        /// A number that changes with these objects; while it is nil they are looked at each time.
+        var generation: @Sendable () -> UInt64?
         /// Brings back what was deleted or changed.
         var keep: @Sendable () async throws -> Void
     }
@@ -43,17 +43,12 @@ struct ClusterBootstrap: Sendable {
     /// Brings back what was deleted or changed, until the task is cancelled.
     /// - Parameter steps: what is kept beside the objects of which there are few.
     func keep(_ steps: [Step], logger: Logger) async {
-        // Namespaces come first: nothing can be made in one that is missing.
-        let steps =
-            [
-                Step { try await self.makeCommon() }, Step { try await self.announcement?.keepService() },
-                Step { try await self.announcement?.keepEndpoints() },
-            ] + steps
+        let steps = self.ownSteps + steps
         // By the steps' places, in which generation nothing was left to do.
         var settled: [Int: UInt64] = [:]
-        while (try? await self.service.clock.sleep(for: self.interval)) != nil {
+        while (try? await self.service.clock.tick(every: self.interval)) != nil {
             for (place, step) in steps.enumerated() {
-                let generation = step.generation?()
+                let generation = step.generation()
                 if let generation, settled[place] == generation { continue }
                 do {
                     try await step.keep()
@@ -64,6 +59,25 @@ struct ClusterBootstrap: Sendable {
                 }
             }
         }
+    }
+
+    private var ownSteps: [Step] {
+        let (stored, caches) = (self.service.stored, self.service.watchCaches)
+        let common = [
+            stored.of(CoreV1.Namespace.self), stored.of(CoreV1.ConfigMap.self),
+            stored.of(SchedulingV1.PriorityClass.self),
+        ].compactMap(\.self)
+        let services = [stored.of(CoreV1.Service.self)].compactMap(\.self)
+        let endpoints = [stored.of(CoreV1.Endpoints.self), stored.of(DiscoveryV1.EndpointSlice.self)].compactMap(\.self)
+        let renewsLease = self.announcement?.leases != nil
+        return [
+            // Namespaces come first: nothing can be made in one that is missing.
+            Step(generation: { caches.generation(of: common) }) { try await self.makeCommon() },
+            Step(generation: { caches.generation(of: services) }) { try await self.announcement?.keepService() },
+            Step(generation: { renewsLease ? nil : caches.generation(of: endpoints) }) {
+                try await self.announcement?.keepEndpoints()
+            },
+        ]
     }
 
     private func makeCommon() async throws {

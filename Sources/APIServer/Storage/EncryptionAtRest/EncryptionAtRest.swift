@@ -77,7 +77,7 @@ final class EncryptionAtRest: Sendable {
     /// Keeps the store as the file says, until the task is cancelled.
     func run(_ store: any KeyValueStore) async {
         await withDiscardingTaskGroup { group in
-            group.addTask { await self.file.run(logger: self.logger) { try await self.use($0) } }
+            group.addTask { await self.file.watch(logger: self.logger) { try await self.use($0) } }
             group.addTask { await self.probe() }
             group.addTask { await self.rewrite(store) }
         }
@@ -112,7 +112,14 @@ final class EncryptionAtRest: Sendable {
 
     private func probe() async {
         var ending: [KMSProvider] = []
-        while (try? await self.clock.sleep(for: Self.probeInterval)) != nil {
+        while !Task.isCancelled {
+            if ending.isEmpty {
+                try? await self.clock.tick(every: Self.probeInterval)
+            } else {
+                // A tick may come early, and the calls of a retired plugin need their time to end.
+                try? await self.clock.sleep(for: Self.probeInterval)
+            }
+            if Task.isCancelled { break }
             for plugin in self.plugins { await plugin.probe() }
             for plugin in ending { await plugin.shutdown() }
             ending = self.current.change { current in

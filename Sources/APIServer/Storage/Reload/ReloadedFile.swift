@@ -2,6 +2,7 @@ internal import Core
 internal import Identity
 internal import Logging
 internal import Synchronization
+internal import Transport
 
 /// A file that is read anew as it changes, and how that went. What is wrong with a new text is told once, and leaves
 /// things as they were. State: `Mutex`.
@@ -47,6 +48,17 @@ final class ReloadedFile: Sendable {
         repeat {
             await self.check(logger, apply)
         } while (try? await self.clock.sleep(for: Self.interval)) != nil
+    }
+
+    /// As `run`, but woken by inotify. Not for files that revoke access: a change that the kernel does not report,
+    /// as on NFS, takes half a minute.
+    func watch(logger: Logger, _ apply: (String) async throws -> Void) async {
+        let directory = self.path.lastIndex(of: "/").map { String(self.path[...$0]) } ?? "."
+        await FileWatcher.run(pollInterval: Self.interval, clock: self.clock) { watcher in
+            let isWatched = watcher.add(directory) && watcher.add(self.path)
+            await self.check(logger, apply)
+            return isWatched && self.state.withLock { $0.retry == nil }
+        }
     }
 
     /// Looks at the file once.

@@ -37,6 +37,9 @@ struct EventWindow {
         self.limits = limits
     }
 
+    /// A revision after which no change has arrived.
+    var lastChange: Int64 { self.events.last?.revision ?? self.floor }
+
     /// Takes a batch in; all events of one revision come in the same one.
     mutating func append(_ batch: [WatchCacheEvent], revision: Int64) {
         let ready = max(0, self.events.count - self.limits.readyMax)

@@ -101,6 +101,9 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: passed) }
     }
 
+    /// A number that rises with every change to the resource; nil while the cache does not follow the store.
+    var generation: UInt64? { self.state.withLock { $0.window?.lastChange }.map { UInt64(clamping: $0) } }
+
     /// Asks the store up to where the window is complete, so that watchers of a quiet resource can be told.
     func requestProgress() {
         self.state.withLock { $0.watch }?.requestProgress()

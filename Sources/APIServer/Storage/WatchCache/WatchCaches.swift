@@ -45,6 +45,17 @@ final class WatchCaches: Sendable {
         return watchCache
     }
 
+    /// A number that rises with every change to built-in resources; nil unless all have a cache. Starts none.
+    func generation(of resources: [ResourceStorage]) -> UInt64? {
+        var sum: UInt64 = 0
+        for objects in resources {
+            let key = CacheKey(prefix: objects.codec.keys.prefix)
+            guard let generation = self.watchCaches.withLock({ $0[key] })?.generation else { return nil }
+            sum &+= generation
+        }
+        return sum
+    }
+
     /// Ends the watches of custom resources whose definitions are gone or say something else by now.
     func keep(custom kinds: Set<CustomKind>) {
         let over = self.watchCaches.withLock { watchCaches in
@@ -64,7 +75,7 @@ final class WatchCaches: Sendable {
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask {
-                while (try? await self.clock.sleep(for: Self.progressInterval)) != nil {
+                while (try? await self.clock.tick(every: Self.progressInterval)) != nil {
                     for watchCache in self.watchCaches.withLock({ Array($0.values) }) { watchCache.requestProgress() }
                 }
             }

@@ -28,7 +28,7 @@ enum ComponentRun {
     ) async throws {
         try await Self.untilEnd { group in
             group.addPart("component", body)
-            group.addPart("return of memory", MemoryReturn.run)
+            group.addPart("return of memory") { try await MemoryReturn.run(clock: CoalescingClock.system) }
             if let certificates { group.addPart("reload of certificates") { await certificates.run() } }
         }
     }
