@@ -297,8 +297,8 @@ let package = Package(
         tests(
             "NodeTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime", nio,
-                logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime",
+                "TestSupport", nio, logging,
             ]
         ),
         tests(

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 internal import Linux
 
@@ -23,13 +24,14 @@ enum ControlGroups {
 
     private static func removeTree(_ directory: String) async throws {
         guard access(directory, F_OK) == 0 else { return }
-        let deadline = ContinuousClock.now + Self.emptyingTime
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.emptyingTime
         for group in Self.groups(from: directory) {
             while rmdir(group) != 0, errno != ENOENT {
-                guard errno == EBUSY, ContinuousClock.now < deadline else {
+                guard errno == EBUSY, clock.steady() < deadline else {
                     throw BootstrapError(.file, "remove \(group): \(String(cString: strerror(errno)))")
                 }
-                try await ContinuousClock().sleep(for: .milliseconds(20))
+                try await clock.sleep(for: .milliseconds(20))
             }
         }
     }

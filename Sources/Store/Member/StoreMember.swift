@@ -1,3 +1,4 @@
+internal import Core
 package import Logging
 internal import MVCC
 internal import Raft
@@ -63,7 +64,7 @@ package final class StoreMember: Sendable {
                     logger.error("waiting for disk space to start the store", metadata: ["error": "\(error)"])
                 }
                 isWaiting = true
-                try await ContinuousClock().sleep(for: .seconds(1))
+                try await SystemWallClock().sleep(for: .seconds(1))
             }
         }
     }
