@@ -232,7 +232,10 @@ let package = Package(
         tests("IdentityTests", ["Core", "Identity"]),
         tests(
             "TransportTests",
-            ["Core", "HTTP2", "Streams", "Identity", "Transport", "TransportTestSupport", nio, logging, subprocess]
+            [
+                "Core", "HTTP2", "Streams", "Identity", "Transport", "TestSupport", "TransportTestSupport", nio,
+                logging, subprocess,
+            ]
         ),
         tests("RPCTests", ["Core", "Wire", "Transport", "RPC", nio, nioPosix, logging]),
         tests("StorageTests", ["Core", "Raft", "MVCC", "Storage"]),

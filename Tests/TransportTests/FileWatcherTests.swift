@@ -1,5 +1,6 @@
 import Core
 import Foundation
+import TestSupport
 import Testing
 import Transport
 
@@ -10,7 +11,7 @@ struct FileWatcherTests {
 
         func sleep(for duration: Duration) async throws { await Task.yield() }
 
-        func tick(every interval: Duration) async throws { try await SystemWallClock().sleep(for: .seconds(86_400)) }
+        func tick(every interval: Duration) async throws { try await untilCancelled() }
     }
 
     @Test(.timeLimit(.minutes(5))) func everyKindOfChangeIsSeen() async throws {
