@@ -10,14 +10,16 @@ PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compil
 PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
+# The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.
+LINE_TABLES := -debug-info-format none -Xswiftc -gline-tables-only
 # Nothing reads the index, and of what debuggers can know the lines are enough: a fourth of the build's time.
-DEBUG_FLAGS := --disable-index-store -Xswiftc -gline-tables-only -Xcc -g0
+DEBUG_FLAGS := --disable-index-store $(LINE_TABLES)
 # For a machine that builds only once: a fourth less to compile, but each edit compiles its whole module anew.
 ifdef WHOLE_MODULES
 DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
 endif
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
-RELEASE_FLAGS := -c release --static-swift-stdlib -Xswiftc -gline-tables-only -Xcc -g0
+RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES)
 UP_FLAGS ?=
 
 .PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-node soak pause simulate fuzz up reset
