@@ -25,6 +25,8 @@ package struct ControllerManager: Sendable {
         package var terminatedPodThreshold = 12_500
         /// The authority that signs certificates on request; nil: none is signed.
         package var signingAuthority: CertificateAuthority?
+        /// Controllers that run beside those that Kubernetes starts by default.
+        package var additionalControllers: [any Controller] = []
         /// Wait to be the only one; nil where there is no other: the name of this process among its like.
         package var leaderElectionIdentity: String?
         /// The wall clock.
@@ -112,7 +114,7 @@ package struct ControllerManager: Sendable {
             }
             controllers.append(NodeIPAMController(pool: pool))
         }
-        return controllers
+        return controllers + self.configuration.additionalControllers
     }
 
     /// By which a controller writes. All read through the informers, as the controller manager.

@@ -9,6 +9,10 @@ package struct HostLinks: Hashable, Sendable {
         package var isUp: Bool
         /// The bridge that it is a port of.
         package var bridge: String?
+        /// The maximum transmission unit, in bytes.
+        package var mtu = 0
+        /// Its IPv4 addresses.
+        package var addresses: Set<String> = []
     }
 
     /// By their names.
@@ -24,17 +28,22 @@ package struct HostLinks: Hashable, Sendable {
         let request = [UInt8](repeating: 0, count: 16) + Netlink.attribute(29, 1 << 3)
         for link in try Netlink.ask(.route, type: 18, request) {
             let attributes = NetlinkAttributes(link.dropFirst(16))
-            // IFLA_IFNAME; IFF_UP; IFLA_MASTER.
+            // IFLA_IFNAME; IFF_UP; IFLA_MTU; IFLA_MASTER.
             guard let name = attributes.text(3) else { continue }
             names[Netlink.number(link.dropFirst(4).prefix(4))] = name
             self.links[name] = Link(isUp: Netlink.number(link.dropFirst(8).prefix(4)) & 1 != 0)
+            self.links[name]?.mtu = attributes.first { $0.type == 4 }.map { Int(Netlink.number($0.value)) } ?? 0
             bridges[name] = attributes.first { $0.type == 10 }.map { Netlink.number($0.value.prefix(4)) }
         }
         for (name, number) in bridges { self.links[name]?.bridge = names[number] }
         // RTM_GETADDR with `struct ifaddrmsg`; IFA_LOCAL.
         for address in try Netlink.ask(.route, type: 22, [UInt8(AF_INET)] + [UInt8](repeating: 0, count: 7)) {
             guard let local = NetlinkAttributes(address.dropFirst(8)).first(where: { $0.type == 2 }) else { continue }
-            if let own = IPAddress(bytes: Array(local.value)) { self.addresses.insert(own.description) }
+            guard let own = IPAddress(bytes: Array(local.value))?.description else { continue }
+            self.addresses.insert(own)
+            if let name = names[Netlink.number(address.dropFirst(4).prefix(4))] {
+                self.links[name]?.addresses.insert(own)
+            }
         }
     }
 }

@@ -1,3 +1,5 @@
+package import KubernetesAPI
+
 /// The proxy's configuration for its node.
 package struct ProxyConfiguration: Sendable {
     /// The node's name.
@@ -8,6 +10,9 @@ package struct ProxyConfiguration: Sendable {
     package var nodePodCIDR: String
     /// The nftables table: one a cluster.
     package var tableName = "martlet"
+    /// This node's own version of an EndpointSlice, which stands in for the cluster's of that name: every node answers
+    /// its pods' DNS queries itself.
+    package var localSlice: DiscoveryV1.EndpointSlice?
 
     /// Describes a node.
     package init(nodeName: String, podCIDR: String, nodePodCIDR: String) {

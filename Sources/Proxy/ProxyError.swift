@@ -8,6 +8,8 @@ package struct ProxyError: Error, Sendable, CustomStringConvertible {
         case programFailed
         /// A kernel setting could not be made.
         case settingFailed
+        /// The pods of another node cannot be reached.
+        case noRoute
     }
 
     /// The kind of failure.

@@ -124,7 +124,12 @@ package struct ServiceProxy: Sendable {
         _ services: Informer<CoreV1.Service>,
         _ slices: Informer<DiscoveryV1.EndpointSlice>
     ) -> [ServicePort] {
-        ServiceTable.ports(services: services.list(), slices: slices.list(), nodeName: self.configuration.nodeName)
+        var slices = slices.list()
+        if let local = self.configuration.localSlice {
+            let key = ObjectKey(local.metadata)
+            slices = slices.map { ObjectKey($0.metadata) == key ? local : $0 }
+        }
+        return ServiceTable.ports(services: services.list(), slices: slices, nodeName: self.configuration.nodeName)
     }
 
     private func rules() -> ServiceRules {

@@ -10,7 +10,7 @@ extension Cluster {
         // What a process in the background is told comes last.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
-        let member = try await StoreMember.open(configuration, logger: self.logger(of: "store"))
+        let member = try await StoreMember.open(configuration, logger: self.logger.of("store"))
         do {
             try await EncryptionKeys.prepare(self.layout.encryption, for: member)
         } catch {

@@ -7,13 +7,10 @@ package import Logging
 internal import Store
 internal import Transport
 
-/// A whole single-node cluster in this process.
+/// The control plane and its node in this process.
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
 package struct Cluster: Sendable {
-    /// Interval for polling the API server during startup.
-    private static let pollInterval = Duration.milliseconds(10)
-
     let options: ClusterOptions
     let layout: ClusterLayout
     let identity: ClusterIdentity
@@ -52,15 +49,11 @@ package struct Cluster: Sendable {
             group.addTask { for await _ in served { return } }
             // That it serves: the control plane itself ends only by an error.
             try await group.next()
-            let last = try await self.nodeReport()
-            if last?.lastHeartbeatTime.seconds == self.clock.now().secondsSinceEpoch {
-                // Reports have the time in whole seconds: one of this second could not be told from the last one.
-                try await self.clock.sleep(for: .seconds(1))
-            }
+            let last = try await self.readiness.formerReport()
             await self.restore()
             for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
             group.addTask {
-                try await self.console.step("node") { try await self.waitForNode(after: last) }
+                try await self.console.step("node") { try await self.readiness.wait(after: last) }
                 self.supervisor.didStart()
                 try await didBecomeReady()
             }
@@ -83,14 +76,14 @@ package struct Cluster: Sendable {
         let server = try APIServer(
             configuration: self.apiServerConfiguration(),
             store: member,
-            logger: self.logger(of: "apiserver")
+            logger: self.logger.of("apiserver")
         )
         try await withThrowingTaskGroup(of: Void.self) { group in
             try await self.console.step("API server") {
                 try await server.bind()
                 group.addPart("API server") { try await server.run() }
                 group.addPart("store") { try await member.waitForEnd() }
-                group.addTask { _ = try await self.nodeReport() }
+                group.addTask { _ = try await self.readiness.report() }
                 // That there is an answer: parts end only by an error.
                 try await group.next()
             }
@@ -100,28 +93,8 @@ package struct Cluster: Sendable {
         }
     }
 
-    /// The condition `Ready` of the node, as its kubelet last reported it; nil where there is no node yet. Asks until
-    /// there is an answer: the server may only have begun, or the machine have slept meanwhile.
-    private func nodeReport() async throws -> CoreV1.NodeCondition? {
-        while true {
-            do {
-                let node = try await self.ownClient.get(CoreV1.Node.self, name: self.options.nodeName)
-                return node.status.conditions.first { $0.type == "Ready" }
-            } catch let error as StatusError where error.isNotFound {
-                return nil
-            } catch {
-                try await self.clock.sleep(for: Self.pollInterval)
-            }
-        }
-    }
-
-    /// Waits until the kubelet of this start says that the node is ready: what the store has is the word of the last.
-    private func waitForNode(after last: CoreV1.NodeCondition?) async throws {
-        while true {
-            let report = try await self.nodeReport()
-            if report?.status == "True", report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
-            try await self.clock.sleep(for: Self.pollInterval)
-        }
+    private var readiness: NodeReadiness {
+        NodeReadiness(name: self.options.nodeName, client: self.ownClient, clock: self.clock)
     }
 
     private func apiServerConfiguration() -> APIServer.Configuration {
@@ -136,6 +109,7 @@ package struct Cluster: Sendable {
         configuration.encryptionProviderConfig = self.layout.encryption
         configuration.serviceAccountKey = self.identity.serviceAccountKey
         configuration.takesBootstrapTokens = true
+        if self.options.endpoint != nil { configuration.anonymousPaths?.insert(ClusterInfo.path) }
         configuration.features = self.options.features
         configuration.audit = self.options.audit
         self.options.admission.apply(to: &configuration)
@@ -157,18 +131,12 @@ package struct Cluster: Sendable {
     func client(_ component: ClusterCertificate) throws -> KubernetesClient {
         try KubernetesClient(
             self.identity.clientConfiguration(component),
-            logger: self.logger(of: component.path)
+            logger: self.logger.of(component.path)
         )
-    }
-
-    func logger(of component: String) -> Logger {
-        var logger = self.logger
-        logger[metadataKey: LogKey.component] = "\(component)"
-        return logger
     }
 
     /// Starts a component anew when it ends; the others go on meanwhile.
     func supervise(_ name: String, _ body: @escaping @Sendable () async throws -> Void) async throws {
-        try await self.supervisor.run(name, logger: self.logger(of: name), body)
+        try await self.supervisor.run(name, logger: self.logger.of(name), body)
     }
 }

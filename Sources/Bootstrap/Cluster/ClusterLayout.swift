@@ -23,6 +23,10 @@ package struct ClusterLayout: Hashable, Sendable {
     package var manifests: String { "\(self.options.dataDirectory)/manifests" }
     /// The network configuration that CNI plugins read.
     package var networkConfiguration: String { "\(self.options.dataDirectory)/cni" }
+    /// The one network in it.
+    var networkList: String { "\(self.networkConfiguration)/10-martlet.conflist" }
+    /// A worker's kubeconfig, which names its client certificate.
+    var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
     /// The CNI plugins' own state: the IP address allocations.
     package var networkState: String { "\(self.options.stateDirectory)/cni" }
     /// The runtime's socket.

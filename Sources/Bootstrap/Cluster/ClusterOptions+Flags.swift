@@ -2,12 +2,13 @@ internal import APIServer
 internal import Core
 internal import Identity
 internal import KubernetesAPI
+internal import Proxy
 
 extension ClusterOptions {
     /// The flags of `martlet up` that lead to these options, by name.
     package var flags: [String: String] {
         let features = Feature.allCases.filter { self.features.has($0) }.map { "\($0.rawValue)=true" }
-        let flags = [
+        var flags = [
             "--data-dir": self.dataDirectory,
             "--state-dir": self.stateDirectory,
             "--kubeconfig": self.kubeconfigPath,
@@ -27,6 +28,14 @@ extension ClusterOptions {
             "--terminated-pod-gc-threshold": "\(self.terminatedPodThreshold)",
             "--feature-gates": features.joined(separator: ","),
         ]
+        if let endpoint = self.endpoint {
+            flags["--control-plane-endpoint"] = endpoint.description
+            flags["--network-backend"] = self.networkBackend.rawValue
+        }
+        if self.isWorker { flags["--worker"] = "true" }
         return flags.merging(self.serverFlags) { own, _ in own }
     }
+
+    /// The arguments that start a node whose flags are saved.
+    var upArguments: [String] { ["up", "--data-dir", self.dataDirectory] }
 }

@@ -1,15 +1,18 @@
 package import APIServer
 package import Core
 package import KubernetesAPI
+internal import Proxy
 
 /// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
 package struct ClusterOptions: Hashable, Sendable {
+    static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
+
     /// The directory for persistent data, which must survive a reboot.
     package var dataDirectory = "/var/lib/martlet"
     /// The directory for runtime state, which need not survive a reboot: sockets, sandboxes, the log.
     package var stateDirectory = "/run/martlet"
     /// The path to which the admin kubeconfig is written.
-    package var kubeconfigPath = "/etc/martlet/admin.kubeconfig"
+    package var kubeconfigPath = Self.defaultKubeconfigPath
     /// The registry mirror configuration: a directory laid out like containerd's `certs.d`.
     package var registryConfigPath = "/etc/martlet/certs.d"
     /// The node's name; by default the machine's.
@@ -49,6 +52,16 @@ package struct ClusterOptions: Hashable, Sendable {
     package var audit: APIServer.AuditConfiguration?
     /// The flags that say so, as they were given, by name.
     package var serverFlags: [String: String] = [:]
+    /// The API server's address for other nodes; nil for a cluster that none can join.
+    var endpoint: ControlPlaneEndpoint?
+    /// True on a node that has joined, and runs no control plane.
+    var isWorker = false
+    /// True if `nodeAddress` was given, and not detected.
+    var isNodeAddressFixed = false
+    /// The pod network between nodes.
+    var networkBackend = PodRouter.Backend.auto
+    /// A worker's pod CIDR, once the control plane has assigned it.
+    var assignedPodRange: CIDR?
 
     /// The usual choices for a node.
     package init(nodeName: String, nodeAddress: String, podRange: CIDR, serviceRange: CIDR) {
@@ -58,9 +71,10 @@ package struct ClusterOptions: Hashable, Sendable {
         self.serviceRange = serviceRange
     }
 
-    /// The node's part of the pods' addresses: the first /24.
+    /// The node's part of the pods' addresses; the control plane's node has the first /24.
     package var nodePodRange: CIDR {
-        self.podRange.subnet(at: 0, prefixLength: max(24, self.podRange.prefixLength)) ?? self.podRange
+        self.assignedPodRange ?? self.podRange.subnet(at: 0, prefixLength: max(24, self.podRange.prefixLength))
+            ?? self.podRange
     }
 
     /// The node's own address among those of its pods: the first of them.
@@ -93,9 +107,23 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The name of the pods' bridge; interface names have 15 bytes at most.
     package var bridgeName: String { String(("martlet" + self.suffix).prefix(15)) }
 
+    /// The name of the VXLAN device.
+    var tunnelName: String { "mvxlan" + self.suffix }
+
     /// The control group above all pods.
     package var cgroupName: String { "martlet" + self.suffix }
 
     /// The control group of the cluster's own processes.
     package var systemCgroupName: String { self.cgroupName + "-system" }
+
+    /// Throws unless other machines can reach the node's address.
+    func checkIsOnNetwork() throws(BootstrapError) {
+        guard self.nodeAddress != self.podGateway else {
+            throw BootstrapError(.badOption, "this machine has no address that other nodes could reach")
+        }
+        for (flag, range) in [("--pod-network-cidr", self.podRange), ("--service-cidr", self.serviceRange)]
+        where IPAddress(self.nodeAddress).map(range.contains) == true {
+            throw BootstrapError(.badOption, "the node's IP \(self.nodeAddress) lies in the cluster's \(flag) \(range)")
+        }
+    }
 }

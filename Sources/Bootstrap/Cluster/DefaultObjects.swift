@@ -18,7 +18,7 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    private static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
+    static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
 
     let options: ClusterOptions
 
@@ -57,7 +57,7 @@ struct DefaultObjects: Sendable {
     /// be refused for its address, not for its name.
     /// - Parameter correct: the object as it should be; nil: it has to be made anew.
     @discardableResult
-    private static func keep<T: TypedMessage>(
+    static func keep<T: TypedMessage>(
         _ wanted: T,
         _ client: KubernetesClient,
         cache: Informer<T>?,
@@ -99,18 +99,8 @@ struct DefaultObjects: Sendable {
             RBACV1.ClusterRoleBinding {
                 $0.metadata.name = name
                 $0.metadata.annotations = [Self.autoupdate: "true"]
-                $0.roleRef = RBACV1.RoleRef {
-                    $0.apiGroup = "rbac.authorization.k8s.io"
-                    $0.kind = "ClusterRole"
-                    $0.name = role
-                }
-                $0.subjects = [
-                    RBACV1.Subject {
-                        $0.apiGroup = "rbac.authorization.k8s.io"
-                        $0.kind = kind
-                        $0.name = subject
-                    }
-                ]
+                $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: role)
+                $0.subjects = [RBACV1.Subject(kind: kind, name: subject)]
             }
         }
     }
@@ -132,7 +122,7 @@ struct DefaultObjects: Sendable {
     }
 
     /// The service has no selector: this process is its only endpoint.
-    private var dnsSlice: DiscoveryV1.EndpointSlice {
+    var dnsSlice: DiscoveryV1.EndpointSlice {
         DiscoveryV1.EndpointSlice {
             $0.metadata.namespace = "kube-system"
             $0.metadata.name = "kube-dns"
@@ -161,5 +151,19 @@ struct DefaultObjects: Sendable {
         port.port = Int32(number)
         port.targetPort.intVal = Int32(target)
         return port
+    }
+}
+
+extension RBACV1.RoleRef {
+    init(kind: String, name: String) {
+        self.init()
+        (self.apiGroup, self.kind, self.name) = ("rbac.authorization.k8s.io", kind, name)
+    }
+}
+
+extension RBACV1.Subject {
+    init(kind: String, name: String) {
+        self.init()
+        (self.apiGroup, self.kind, self.name) = ("rbac.authorization.k8s.io", kind, name)
     }
 }

@@ -3,10 +3,13 @@ internal import Glibc
 
 /// Finds the machine's own name and address.
 package enum NodeAddress {
+    /// 192.0.2.1 is for documentation (RFC 5737): no machine has it, so it is reached by the default route.
+    static let elsewhere = IPAddress(ipv4Number: 0xC000_0201)
+
     /// The address that packets to other machines leave with; of a machine without a way out its first that others may
     /// reach; else 127.0.0.1.
     package static func detect() -> String {
-        Self.addressTowardsOthers() ?? Self.firstInterfaceAddress() ?? "127.0.0.1"
+        Self.address(towards: Self.elsewhere) ?? Self.firstInterfaceAddress() ?? "127.0.0.1"
     }
 
     /// True if an address is global unicast, and so reachable by pods and other machines: not loopback or link-local.
@@ -23,16 +26,17 @@ package enum NodeAddress {
         return name.isEmpty ? "localhost" : name
     }
 
+    /// The source address of packets to an IPv4 address.
+    ///
     /// A datagram socket that is connected has an address of its own, and nothing is sent.
-    private static func addressTowardsOthers() -> String? {
+    static func address(towards destination: IPAddress) -> String? {
         let descriptor = socket(AF_INET, Int32(SOCK_DGRAM.rawValue), 0)
         guard descriptor >= 0 else { return nil }
         defer { close(descriptor) }
         var remote = sockaddr_in()
         remote.sin_family = sa_family_t(AF_INET)
         remote.sin_port = UInt16(53).bigEndian
-        // 192.0.2.1 is for documentation (RFC 5737): no machine has it, so it is reached by the default route.
-        remote.sin_addr.s_addr = UInt32(0xC000_0201).bigEndian
+        remote.sin_addr.s_addr = destination.bytes.reduce(0 as UInt32) { $0 << 8 | UInt32($1) }.bigEndian
         let size = socklen_t(MemoryLayout<sockaddr_in>.size)
         let connected = withUnsafePointer(to: &remote) { pointer in
             pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { connect(descriptor, $0, size) }

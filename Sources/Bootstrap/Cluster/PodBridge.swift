@@ -46,6 +46,11 @@ struct PodBridge {
             && routes.contains(self.options.serviceRange)
     }
 
+    /// Deletes the bridge, if it is there.
+    func remove() async throws {
+        if if_nametoindex(self.options.bridgeName) != 0 { try await Self.ip("link", "delete", self.options.bridgeName) }
+    }
+
     private static func ip(_ arguments: String...) async throws {
         let path = access("/usr/sbin/ip", X_OK) == 0 ? "/usr/sbin/ip" : "/sbin/ip"
         let result = try await Subprocess.run(

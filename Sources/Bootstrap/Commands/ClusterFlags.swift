@@ -3,6 +3,12 @@ internal import Core
 
 /// The flags that say which cluster is meant: the same for all commands that work on one.
 struct ClusterFlags: ParsableArguments {
+    /// The flags' second names, most of them kubeadm's.
+    static let aliases: [Substring: Substring] = [
+        "--etcd-port": "--store-port", "--apiserver-advertise-address": "--node-ip", "--pod-network-cidr": "--pod-cidr",
+        "--apiserver-bind-port": "--secure-port", "--service-dns-domain": "--cluster-domain",
+    ]
+
     @Option(help: "Directory for persistent data, which must survive a reboot.")
     var dataDir = "/var/lib/martlet"
 
@@ -10,7 +16,7 @@ struct ClusterFlags: ParsableArguments {
     var stateDir = "/run/martlet"
 
     @Option(help: "Path to write the admin kubeconfig to.")
-    var kubeconfig = "/etc/martlet/admin.kubeconfig"
+    var kubeconfig = ClusterOptions.defaultKubeconfigPath
 
     @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
     var registryConfigPath = "/etc/martlet/certs.d"
@@ -18,10 +24,13 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "Node name; by default the hostname.")
     var nodeName: String?
 
-    @Option(help: "Node IP; by default the address that routes to other machines.")
+    @Option(
+        name: [.long, .customLong("apiserver-advertise-address")],
+        help: "Node IP; by default the address that routes to other machines."
+    )
     var nodeIP: String?
 
-    @Option(help: "The API server's port.")
+    @Option(name: [.long, .customLong("apiserver-bind-port")], help: "The API server's port.")
     var securePort = 6443
 
     @Option(name: [.customLong("store-port"), .customLong("etcd-port")], help: "The store's port at 127.0.0.1.")
@@ -33,13 +42,13 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "The DNS server's port.")
     var dnsPort = 10053
 
-    @Option(help: "CIDR range for pod IPs.")
+    @Option(name: [.long, .customLong("pod-network-cidr")], help: "CIDR range for pod IPs.")
     var podCIDR = "10.244.0.0/16"
 
     @Option(help: "CIDR range for Service cluster IPs.")
     var serviceCIDR = "10.96.0.0/12"
 
-    @Option(help: "The cluster's DNS domain.")
+    @Option(name: [.long, .customLong("service-dns-domain")], help: "The cluster's DNS domain.")
     var clusterDomain = "cluster.local"
 
     @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
@@ -90,6 +99,7 @@ struct ClusterFlags: ParsableArguments {
         )
         // A machine without a network is reached at the gateway of its pods.
         if !isReachable { options.nodeAddress = options.podGateway }
+        options.isNodeAddressFixed = self.nodeIP != nil
         options.dataDirectory = self.dataDir
         options.stateDirectory = self.stateDir
         options.kubeconfigPath = self.kubeconfig

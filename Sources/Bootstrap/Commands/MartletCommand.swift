@@ -7,8 +7,8 @@ package struct MartletCommand: AsyncParsableCommand {
         abstract: "Kubernetes in one binary.",
         version: ProgramVersion.text,
         subcommands: [
-            UpCommand.self, StopCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self,
-            StoreCommand.self,
+            UpCommand.self, InitCommand.self, JoinCommand.self, TokenCommand.self, StopCommand.self, ResetCommand.self,
+            ImageCommand.self, APIServerCommand.self, StoreCommand.self,
             SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ServiceProxyCommand.self,
             DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
             VersionCommand.self,

@@ -92,7 +92,7 @@ extension OwnedDirectory {
             mode: 0o700,
             summary: "the cluster's objects, keys, images, volumes and logs",
             names: [
-                "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim",
+                "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

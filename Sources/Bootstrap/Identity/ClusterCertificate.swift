@@ -62,6 +62,9 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
             profile.dnsNames += ["kubernetes", "kubernetes.default", "kubernetes.default.svc"]
             profile.dnsNames += ["kubernetes.default.svc.\(options.domain)"]
             profile.ipAddresses += [options.apiServiceAddress]
+            if let host = options.endpoint?.host, !(profile.dnsNames + profile.ipAddresses).contains(host) {
+                if IPAddress(host) == nil { profile.dnsNames.append(host) } else { profile.ipAddresses.append(host) }
+            }
         }
         return profile
     }

@@ -16,12 +16,15 @@ struct PortPlan {
 
     init(_ options: ClusterOptions) {
         self.gateway = options.podGateway
-        self.ports = [
+        let controlPlane = [
             Port(flag: "--secure-port", host: "0.0.0.0", port: options.securePort),
             Port(flag: "--store-port", host: "127.0.0.1", port: options.storePort),
+        ]
+        let node = [
             Port(flag: "--kubelet-port", host: "0.0.0.0", port: options.kubeletPort),
             Port(flag: "--dns-port", host: options.nodeAddress, port: options.dnsPort, transports: [.tcp, .udp]),
         ]
+        self.ports = options.isWorker ? node : controlPlane + node
     }
 
     /// The problem with each unusable port, and its remedy.

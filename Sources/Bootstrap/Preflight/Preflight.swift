@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import KubernetesAPI
 internal import Linux
 internal import Proxy
 internal import Runtime
@@ -10,15 +11,25 @@ struct Preflight {
 
     let options: ClusterOptions
 
+    /// Refuses what cannot work before anything is written, and takes the cluster's directories.
+    func checkAndClaim() async throws {
+        try await self.check()
+        if !self.options.isWorker { try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable() }
+        for directory in OwnedDirectory.all(self.options) { try directory.claim(flags: self.options.flags) }
+    }
+
     /// Throws one error for all that is missing.
     func check() async throws {
         let layout = ClusterLayout(self.options)
         let mounts = try LinuxSystemCalls().mountTable()
         var problems = layout.runtimeConfiguration.missingPrograms(CgroupLayout(mounts))
+        problems += NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
         problems += await Self.filterProblems()
         problems += Self.kernelProblems(mounts)
         problems += try await self.portProblems()
-        if let problem = try StoreRoom(path: layout.store).problem() { problems.append(problem) }
+        if !self.options.isWorker, let problem = try StoreRoom(path: layout.store).problem() {
+            problems.append(problem)
+        }
         guard !problems.isEmpty else { return }
         let lines = problems.map { "\n  - \($0)" }.joined()
         throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")

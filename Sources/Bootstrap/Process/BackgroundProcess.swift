@@ -12,11 +12,12 @@ struct BackgroundProcess {
     let layout: ClusterLayout
     let console: Console
 
-    func start() async throws {
+    /// - Parameter arguments: those of `martlet up`, without the program's name.
+    func start(_ arguments: [String]) async throws {
         var follower = LogFollower(path: self.layout.logFile)
         let (reading, writing) = try Descriptor.pipe()
         try reading.setNonblocking(true)
-        let child = try self.spawn(report: writing)
+        let child = try self.spawn(arguments, report: writing)
         let clock = SystemWallClock()
         let deadline = clock.steady() + Self.startTime
         while !ReadyReport.hasArrived(in: reading) {
@@ -38,10 +39,10 @@ struct BackgroundProcess {
         for line in follower.newLines() { self.console.line(line) }
     }
 
-    /// The same command line without what is this process's own part, and with the pipe to report through.
-    private func spawn(report: Descriptor) throws -> pid_t {
-        let own = CommandLine.arguments.filter { !["--detach", "--sample"].contains($0) }
-        let arguments = own + ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+    /// Starts the process with the pipe to report through.
+    private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
+        let arguments =
+            Array(CommandLine.arguments.prefix(1)) + arguments + ["--ready-descriptor", "\(ReadyReport.descriptor)"]
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }

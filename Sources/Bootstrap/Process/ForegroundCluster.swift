@@ -18,18 +18,26 @@ struct ForegroundCluster {
         }
         OOMProtection.apply()
         SystemCgroup.join(self.options.systemCgroupName)
-        self.console.line("Starting a cluster on \(self.options.nodeName) (\(self.options.nodeAddress))")
-        let cluster = try await Cluster(self.options, console: self.console, logger: self.logger)
+        let isWorker = self.options.isWorker
+        self.console.line(
+            "Starting a \(isWorker ? "worker" : "cluster") on \(self.options.nodeName) (\(self.options.nodeAddress))"
+        )
+        let run: @Sendable (@escaping @Sendable () async throws -> Void) async throws -> Void =
+            isWorker
+            ? WorkerNode(options: self.options, console: self.console, logger: self.logger).run
+            : try await Cluster(self.options, console: self.console, logger: self.logger).run
+        let next =
+            isWorker
+            ? "`kubectl get nodes` on the control plane shows this node"
+            : "export KUBECONFIG=\(self.options.kubeconfigPath)"
         try await ComponentRun.untilSignalled {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("log rotation") {
                     try await LogRotation(path: layout.logFile).run(clock: CoalescingClock.system)
                 }
                 group.addPart("cluster") {
-                    try await cluster.run {
-                        self.console.line(
-                            "Ready after \(self.console.elapsed): export KUBECONFIG=\(self.options.kubeconfigPath)"
-                        )
+                    try await run {
+                        self.console.line("Ready after \(self.console.elapsed): \(next)")
                         if let report = self.report { ReadyReport.send(to: report) }
                     }
                 }

@@ -54,7 +54,7 @@ struct RunningCluster {
 
     /// One line for each flag of the command line that a running cluster has another value of.
     static func differences(asked: [String: String], running: [String: String], arguments: [String]) -> [String] {
-        let given = Set(arguments.map { $0.prefix { $0 != "=" } }.map { $0 == "--etcd-port" ? "--store-port" : $0 })
+        let given = Set(arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
         return asked.keys.sorted().compactMap { name in
             guard given.contains(name[...]), let own = running[name], let wanted = asked[name], own != wanted else {
                 return nil
@@ -66,13 +66,15 @@ struct RunningCluster {
     /// The reason the cluster is not ready, according to its API server.
     private func problem() async -> Problem? {
         do {
-            let connection = try Kubeconfig(path: self.options.kubeconfigPath).connection()
+            let path =
+                self.options.isWorker ? ClusterLayout(self.options).kubeletKubeconfig : self.options.kubeconfigPath
+            let connection = try Kubeconfig(path: path).connection()
             let configuration = try ClientConfiguration(connection, userAgent: "martlet-up")
             if let problem = try await self.failedCheck(configuration) { return problem }
             let client = try KubernetesClient(configuration, logger: self.logger)
             let node = await Self.result { try await client.get(CoreV1.Node.self, name: self.options.nodeName) }
             await client.shutdown()
-            let ready = try node.get().status.conditions.first { $0.type == "Ready" }
+            let ready = try node.get().readyCondition
             if ready?.status == "True" { return nil }
             return Problem(text: "its node is not ready: \(ready?.message ?? "nothing is known of it")")
         } catch {

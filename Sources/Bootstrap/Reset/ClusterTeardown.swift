@@ -4,13 +4,6 @@ internal import Linux
 internal import Logging
 internal import Proxy
 internal import Runtime
-internal import Subprocess
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
 
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
@@ -93,17 +86,12 @@ struct ClusterTeardown {
     }
 
     private func removeLinks() async throws {
-        guard if_nametoindex(self.options.bridgeName) != 0 else { return }
-        let path = access("/usr/sbin/ip", X_OK) == 0 ? "/usr/sbin/ip" : "/sbin/ip"
-        let result = try await Subprocess.run(
-            .path(FilePath(path)),
-            arguments: ["link", "delete", self.options.bridgeName],
-            output: .discarded,
-            error: .string(limit: 4096)
-        )
-        guard result.terminationStatus.isSuccess else {
-            throw BootstrapError(.process, "delete the link \(self.options.bridgeName): \(result.standardError)")
+        try await PodBridge(options: self.options).remove()
+        let flags = self.plan.parts.first?.marker.flags ?? [:]
+        guard flags["--control-plane-endpoint"] != nil, let range = flags["--pod-cidr"].flatMap({ CIDR($0) }) else {
+            return
         }
+        try await PodRouter.remove(podRange: range, tunnel: self.options.tunnelName)
     }
 
     /// Unmounts the pods' mounts, newest first. Disks that somebody mounted for the cluster stay.

@@ -37,8 +37,8 @@ struct ResetPlan: Sendable {
         let layout = ClusterLayout(options)
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
-        // Where no cluster is found, the usual file may be that of another.
-        let file = self.parts.isEmpty ? nil : AdministratorFile(path: path)
+        // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
+        let file = self.parts.contains { $0.marker.flags["--worker"] == nil } ? AdministratorFile(path: path) : nil
         let share = file?.share(ofAuthority: "\(layout.pki)/ca.crt")
         self.kubeconfig = share == .all ? path : nil
         self.sharedKubeconfig = share == .part ? path : nil

@@ -8,8 +8,8 @@ enum SignerRules {
     static let kubeletServing = "kubernetes.io/kubelet-serving"
     static let legacy = "kubernetes.io/legacy-unknown"
 
-    private static let nodes = "system:nodes"
-    private static let nodePrefix = "system:node:"
+    static let nodes = "system:nodes"
+    static let nodePrefix = "system:node:"
 
     /// The validation error of a CSR; nil when its signer accepts it.
     static func fault(_ request: CertificateRequest, _ spec: CertificatesV1.CertificateSigningRequestSpec) -> String? {

@@ -24,6 +24,8 @@ extension Kubelet {
         package var resolvConfPath = "/etc/resolv.conf"
         /// True if the kubelet registers the Node object when there is none.
         package var registersNode = true
+        /// True if a Node that is deleted while the kubelet runs is registered again.
+        package var restoresDeletedNode = true
         /// Labels to register the node with, beside its own.
         package var nodeLabels: [String: String] = [:]
         /// Taints to register the node with.

@@ -69,7 +69,10 @@ struct NodeReporter: Sendable {
     @discardableResult
     private func report(_ builder: NodeStatusBuilder, isForced: Bool, isRegistration: Bool = false) async throws -> Bool
     {
-        var node = try await self.existingNode(builder)
+        var node = try await self.existingNode(
+            builder,
+            mayCreate: isRegistration || self.configuration.restoresDeletedNode
+        )
         let now = self.context.clock.now()
         let metadata = builder.metadata(after: node.metadata, isRegistration: isRegistration)
         if self.configuration.registersNode, metadata != node.metadata {
@@ -92,10 +95,10 @@ struct NodeReporter: Sendable {
             && !Self.differs(builder.status(previous: node.status, now: self.context.clock.now()), from: node.status)
     }
 
-    private func existingNode(_ builder: NodeStatusBuilder) async throws -> CoreV1.Node {
+    private func existingNode(_ builder: NodeStatusBuilder, mayCreate: Bool) async throws -> CoreV1.Node {
         do {
             return try await self.client.get(name: self.configuration.nodeName)
-        } catch let error as StatusError where error.isNotFound && self.configuration.registersNode {
+        } catch let error as StatusError where error.isNotFound && mayCreate && self.configuration.registersNode {
             var node = builder.node()
             node.status = builder.status(previous: CoreV1.NodeStatus(), now: self.context.clock.now())
             return try await self.client.create(node)

@@ -15,9 +15,10 @@ package enum NetworkTemplate {
         bridge: String = "martlet0",
         podCIDR: String,
         dataDirectory: String,
-        masquerades: Bool = true
+        masquerades: Bool = true,
+        mtu: Int? = nil
     ) throws -> [UInt8] {
-        let plugin: JSONValue = .object([
+        var plugin: JSONObject = [
             "type": .string("bridge"),
             "bridge": .string(bridge),
             "isGateway": .bool(true),
@@ -29,12 +30,13 @@ package enum NetworkTemplate {
                 "ranges": .array([.array([.object(["subnet": .string(podCIDR)])])]),
                 "routes": .array([.object(["dst": .string("0.0.0.0/0")])]),
             ]),
-        ])
+        ]
+        if let mtu { plugin["mtu"] = .integer(Int64(mtu)) }
         let ports: JSONValue = .object([
             "type": .string("portmap"), "capabilities": .object(["portMappings": .bool(true)]),
         ])
         let list: JSONValue = .object([
-            "cniVersion": .string("1.0.0"), "name": .string(name), "plugins": .array([plugin, ports]),
+            "cniVersion": .string("1.0.0"), "name": .string(name), "plugins": .array([.object(plugin), ports]),
         ])
         return try JSONFile.encode(list)
     }

@@ -70,12 +70,14 @@ struct PreflightTests {
         let help = UpCommand.helpMessage(includeHidden: true)
         let flags = Set(help.matches(of: /--[a-z][a-z-]+/).map { String($0.output) })
         let others: Set = [
-            // Other names, and what is the start's or the process's own.
-            "--etcd-port", "--audit-log-format", "--detach", "--sample", "--force-new-cluster", "--ready-descriptor",
+            // A flag with one value, and what is the start's or the process's own.
+            "--audit-log-format", "--detach", "--sample", "--force-new-cluster", "--ready-descriptor",
             "--verbose", "--version", "--help",
         ]
         var options = try Self.options()
         options.serverFlags = try AdmissionFlags.parse([]).given.merging(AuditFlags.parse([]).given) { own, _ in own }
-        #expect(flags.subtracting(others) == Set(options.flags.keys))
+        options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
+        options.isWorker = true
+        #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }
 }

@@ -25,7 +25,7 @@ struct ClientFlags: ParsableArguments {
         return configuration
     }
 
-    private static func connection(_ path: String) throws -> Kubeconfig.Connection {
+    static func connection(_ path: String) throws -> Kubeconfig.Connection {
         let directory = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
         return try Kubeconfig(path: path)
             .connection(directory: directory.isEmpty ? "." : directory.joined(separator: "/"))

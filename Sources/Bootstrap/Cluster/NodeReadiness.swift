@@ -1,0 +1,49 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// Follows a node's Ready condition while it starts.
+struct NodeReadiness: Sendable {
+    private static let pollInterval = Duration.milliseconds(10)
+
+    let name: String
+    let client: KubernetesClient
+    let clock: any WallClock
+
+    /// The condition as the kubelet last reported it; nil where there is no node yet. Asks until there is an answer:
+    /// the server may only have begun, or the machine have slept meanwhile.
+    func report() async throws -> CoreV1.NodeCondition? {
+        while true {
+            do {
+                return try await self.client.get(CoreV1.Node.self, name: self.name).readyCondition
+            } catch let error as StatusError where error.isNotFound {
+                return nil
+            } catch {
+                try await self.clock.sleep(for: Self.pollInterval)
+            }
+        }
+    }
+
+    /// The report of the kubelet before this start; returns once the next one can be told from it.
+    func formerReport() async throws -> CoreV1.NodeCondition? {
+        let last = try await self.report()
+        // Reports have the time in whole seconds.
+        if last?.lastHeartbeatTime.seconds == self.clock.now().secondsSinceEpoch {
+            try await self.clock.sleep(for: .seconds(1))
+        }
+        return last
+    }
+
+    /// Waits until the kubelet of this start says that the node is ready.
+    func wait(after last: CoreV1.NodeCondition?) async throws {
+        while true {
+            let report = try await self.report()
+            if report?.status == "True", report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
+            try await self.clock.sleep(for: Self.pollInterval)
+        }
+    }
+}
+
+extension CoreV1.Node {
+    var readyCondition: CoreV1.NodeCondition? { self.status.conditions.first { $0.type == "Ready" } }
+}

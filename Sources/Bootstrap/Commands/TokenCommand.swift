@@ -1,0 +1,140 @@
+internal import ArgumentParser
+internal import Controllers
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// `martlet token`: bootstrap tokens, with kubeadm's subcommands and flags.
+struct TokenCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "token",
+        abstract: "Manage the bootstrap tokens with which nodes join.",
+        subcommands: [Create.self, List.self, Delete.self, Generate.self]
+    )
+
+    struct Connection: ParsableArguments {
+        @Option(help: "The admin kubeconfig.") var kubeconfig = ClusterOptions.defaultKubeconfigPath
+        @OptionGroup var logging: LoggingFlags
+
+        /// Prints the lines that `body` returns.
+        func report(_ body: @escaping @Sendable (KubernetesClient) async throws -> [String]) async throws {
+            let lines = try await KubernetesClient.with(
+                kubeconfig: self.kubeconfig,
+                logger: self.logging.logger(),
+                body
+            )
+            for line in lines { Console().line(line) }
+        }
+    }
+
+    struct Create: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Create a bootstrap token.")
+
+        @Argument(help: "The token; by default a random one.") var token: String?
+        @Option(help: "Time until the token expires, such as 30m; 0 for never.") var ttl = "24h"
+        @Option(help: "A note on the token's purpose.") var description = ""
+        @Flag(help: "Print the whole `martlet join` command instead of the token.") var printJoinCommand = false
+        @OptionGroup var connection: Connection
+
+        func run() async throws {
+            let record = try BootstrapToken.Record(token: self.token, ttl: self.ttl, description: self.description)
+            try await self.connection.report { [printsCommand = self.printJoinCommand] client in
+                // A cluster that nobody can join is refused before there is a token.
+                _ = try await ClusterInfo(client)
+                try await client.create(record.secret)
+                let command = try await ClusterInfo.joinCommand(for: record.token, client)
+                return [printsCommand ? command : record.token.text]
+            }
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List the bootstrap tokens.")
+
+        @OptionGroup var connection: Connection
+
+        func run() async throws {
+            try await self.connection.report { client in
+                let selection = ListOptions(fieldSelector: "type=\(BootstrapToken.secretType)")
+                let secrets = try await client.list(CoreV1.Secret.self, namespace: BootstrapToken.namespace, selection)
+                let rows = secrets.items.compactMap(\.bootstrapToken).map { Self.row($0, now: SystemWallClock().now()) }
+                guard !rows.isEmpty else { return [] }
+                let table = [["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"]] + rows
+                let widths = table[0].indices.dropLast().map { column in table.map { $0[column].count + 3 }.max() ?? 0 }
+                return table.map { row in
+                    zip(row, widths + [0]).map { $0 + String(repeating: " ", count: max(0, $1 - $0.count)) }.joined()
+                }
+            }
+        }
+
+        private static func row(_ record: BootstrapToken.Record, now: Instant) -> [String] {
+            let ttl = record.expiration.map { end in
+                let rest = max(0, end - now.secondsSinceEpoch)
+                let (size, unit) = [(86_400, "d"), (3600, "h"), (60, "m")].first { $0.0 <= rest } ?? (1, "s")
+                return "\(rest / size)\(unit)"
+            }
+            let cells: [String] = [
+                record.token.text, ttl ?? "<forever>",
+                record.expiration.map { TimeText.encode(seconds: $0) } ?? "<never>",
+                record.usages.map(\.rawValue).joined(separator: ","), record.description,
+                record.extraGroups.joined(separator: ","),
+            ]
+            return cells.map { $0.isEmpty ? "<none>" : $0 }
+        }
+    }
+
+    struct Delete: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Delete bootstrap tokens; joined nodes stay.")
+
+        @Argument(help: "Tokens, or their IDs.") var tokens: [String]
+        @OptionGroup var connection: Connection
+
+        func run() async throws {
+            for id in self.tokens.map({ String($0.prefix { $0 != "." }) }) {
+                try await self.connection.report { client in
+                    let name = BootstrapToken.secretName(id: id)
+                    try await client.delete(CoreV1.Secret.self, namespace: BootstrapToken.namespace, name: name)
+                    return ["bootstrap token \"\(id)\" deleted"]
+                }
+            }
+        }
+    }
+
+    struct Generate: ParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Print a random token without creating it.")
+
+        func run() { Console().line(BootstrapToken().text) }
+    }
+}
+
+extension BootstrapToken {
+    /// Reads a token from the command line; the error does not repeat it.
+    static func parse(_ text: String) throws(BootstrapError) -> BootstrapToken {
+        if let token = BootstrapToken(text) { return token }
+        throw BootstrapError(.badOption, "a bootstrap token has the form [a-z0-9]{6}.[a-z0-9]{16}")
+    }
+}
+
+extension BootstrapToken.Record {
+    /// A token for joining nodes, from the texts of flags; a random one for nil.
+    init(token: String?, ttl: String, description: String) throws {
+        guard let nanoseconds = DurationText.decode(ttl), nanoseconds == 0 || nanoseconds >= 2_000_000_000 else {
+            throw BootstrapError(.badOption, "the TTL \(ttl) is neither 0 nor a duration of at least 2s, such as 24h")
+        }
+        self.init(try token.map(BootstrapToken.parse) ?? BootstrapToken())
+        if nanoseconds > 0 { self.expiration = SystemWallClock().now().secondsSinceEpoch + nanoseconds / 1_000_000_000 }
+        self.extraGroups = ["system:bootstrappers:kubeadm:default-node-token"]
+        self.description = description
+    }
+
+    var secret: CoreV1.Secret {
+        CoreV1.Secret {
+            $0.metadata.namespace = BootstrapToken.namespace
+            $0.metadata.name = BootstrapToken.secretName(id: self.token.id)
+            $0.type = BootstrapToken.secretType
+            $0.data = self.data
+        }
+    }
+}

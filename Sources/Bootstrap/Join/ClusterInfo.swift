@@ -1,0 +1,103 @@
+internal import Controllers
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Transport
+internal import Wire
+
+/// The ConfigMap `cluster-info`: the cluster's address and CA, signed with each bootstrap token.
+struct ClusterInfo {
+    /// The one API path that anonymous clients may ask for.
+    static let path = "/api/v1/namespaces/\(Self.key.namespace)/configmaps/\(Self.key.name)"
+    private static let key = BootstrapSigner.clusterInfo
+
+    let server: String
+    let authorityPEM: String
+    private let data: [String: String]
+
+    /// Reads it from the API server.
+    init(_ client: KubernetesClient) async throws {
+        do {
+            self.data = try await client.get(CoreV1.ConfigMap.self, namespace: Self.key.namespace, name: Self.key.name)
+                .data
+        } catch let error as StatusError where [401, 403, 404].contains(error.status.code) {
+            throw BootstrapError(
+                .notReady,
+                "the cluster publishes no cluster-info, so no node can join it: "
+                    + "run `martlet stop` and `martlet init` on the control plane"
+            )
+        }
+        guard let cluster = try Kubeconfig(yaml: self.data["kubeconfig"] ?? "").clusters.values.first,
+            let authorityPEM = cluster.certificateAuthorityPEM
+        else { throw BootstrapError(.notReady, "the kubeconfig in cluster-info has no CA certificate") }
+        self.server = cluster.server
+        self.authorityPEM = authorityPEM
+    }
+
+    /// Token-based discovery: reads it from a server that nothing vouches for yet, and then again over TLS that is
+    /// verified by the pinned CA. The token is not sent.
+    static func discover(
+        at endpoint: ControlPlaneEndpoint,
+        token: BootstrapToken,
+        hashes: [String],
+        logger: Logger
+    ) async throws -> ClusterInfo {
+        func read(trust: TLSClientConfiguration.Trust) async throws -> ClusterInfo {
+            do {
+                return try await KubernetesClient.with(endpoint.client(trust: trust), logger: logger) {
+                    try await ClusterInfo($0)
+                }
+            } catch let error as TransportError {
+                let remedy =
+                    error.handshakeProblem == .untrustedCertificate
+                    ? "check this machine's clock, and use the address that `martlet init` printed"
+                    : "check the address, the firewall, and that `martlet init` has run there"
+                throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(error)): \(remedy)")
+            }
+        }
+        let unverified = try await read(trust: .anyone)
+        // Only the pinned certificates: an impostor could serve them in a bundle with its own.
+        let pinned = try PublicKeyPin.all(in: unverified.authorityPEM).filter { hashes.contains($0.hash) }
+        let remedy = "run `martlet token create --print-join-command` on the control plane"
+        guard !pinned.isEmpty else {
+            throw BootstrapError(
+                .badOption,
+                "the CA of \(endpoint) matches no --discovery-token-ca-cert-hash: \(remedy)"
+            )
+        }
+        let info = try await read(trust: .authorities(pem: pinned.map(\.certificatePEM).joined()))
+        guard info.isSigned(by: token) else {
+            throw BootstrapError(.badOption, "the token \(token.id) is wrong, expired or deleted: \(remedy)")
+        }
+        return info
+    }
+
+    func isSigned(by token: BootstrapToken) -> Bool {
+        self.data[token.signatureKey] == token.signature(of: self.data["kubeconfig"] ?? "")
+    }
+
+    /// The line to paste on another machine, once the token has signed: it works as soon as it is printed.
+    static func joinCommand(for token: BootstrapToken, _ client: KubernetesClient) async throws -> String {
+        var info = try await ClusterInfo(client)
+        while !info.isSigned(by: token) {
+            try await SystemWallClock().sleep(for: .milliseconds(20))
+            info = try await ClusterInfo(client)
+        }
+        let hashes = try PublicKeyPin.all(in: info.authorityPEM).map { " --discovery-token-ca-cert-hash \($0.hash)" }
+        return "martlet join \(info.server.trimmingPrefix("https://")) --token \(token.text)" + hashes.joined()
+    }
+}
+
+extension ControlPlaneEndpoint {
+    /// The configuration of a joining node's client; anonymous without a token.
+    func client(trust: TLSClientConfiguration.Trust, token: BootstrapToken? = nil) -> ClientConfiguration {
+        ClientConfiguration(
+            endpoint: .tcp(host: self.host, port: self.port),
+            tls: TLSClientConfiguration(trust: trust),
+            token: token?.text,
+            userAgent: "martlet-join"
+        )
+    }
+}

@@ -1,0 +1,195 @@
+internal import Controllers
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Wire
+
+/// The objects of a cluster that nodes can join: kubeadm's ConfigMaps and roles, and those for Martlet's workers.
+struct JoinObjects: Sendable {
+    /// The ConfigMap in kube-system with the values of `sharedFlags`.
+    static let configName = "martlet-config"
+    /// The flags that a joining node takes from the control plane.
+    static let sharedFlags = ["pod-cidr", "service-cidr", "cluster-domain", "network-backend", "feature-gates"]
+    private static let label = (key: "app.kubernetes.io/managed-by", value: "martlet")
+
+    let options: ClusterOptions
+    let endpoint: ControlPlaneEndpoint
+    let authorityPEM: String
+
+    /// Makes what is missing and corrects what was changed, until cancelled.
+    func run(_ informers: SharedInformers, clock: any WallClock, logger: Logger) async throws {
+        // cluster-info comes last: a node that can verify it finds all else.
+        let keepers = try [
+            Self.keeper(of: Self.clusterRoles, informers) { $0.rules = $1.rules },
+            Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
+            Self.keeper(of: Self.readers.map(\.role), informers) { $0.rules = $1.rules },
+            Self.keeper(of: Self.readers.map(\.binding), informers) { $0.subjects = $1.subjects },
+            Self.keeper(of: self.configMaps(), informers) { $0.data.merge($1.data) { _, own in own } },
+        ]
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addPart("join objects") {
+                while true {
+                    for keep in keepers { await Cluster.attempt(logger, keep) }
+                    try await clock.tick(every: NodeComponents.upkeepInterval)
+                }
+            }
+            try await group.next()
+        }
+    }
+
+    private static func keeper<T: TypedMessage>(
+        of objects: [T],
+        _ informers: SharedInformers,
+        correct: @escaping @Sendable (_ found: inout T, _ wanted: T) -> Void
+    ) throws -> @Sendable () async throws -> Void {
+        let cache = try informers.informer(T.self, labelSelector: "\(Self.label.key)=\(Self.label.value)")
+        return {
+            for wanted in objects {
+                try await DefaultObjects.keep(wanted, informers.client, cache: cache) { found in
+                    guard found.objectMeta.annotations[DefaultObjects.autoupdate] != "false" else { return found }
+                    var right = found
+                    correct(&right, wanted)
+                    return right
+                }
+            }
+        }
+    }
+
+    private static func metadata(_ name: String, in namespace: String = "") -> MetaV1.ObjectMeta {
+        MetaV1.ObjectMeta {
+            $0.name = name
+            $0.namespace = namespace
+            $0.labels = [Self.label.key: Self.label.value]
+        }
+    }
+
+    // MARK: ConfigMaps
+
+    private func configMaps() throws -> [CoreV1.ConfigMap] {
+        var kubeconfig = Kubeconfig()
+        kubeconfig.clusters[""] = .init(server: self.endpoint.url, certificateAuthorityPEM: self.authorityPEM)
+        let flags = self.options.flags
+        let shared = Dictionary(uniqueKeysWithValues: Self.sharedFlags.map { ($0, flags["--\($0)"] ?? "") })
+        let info = BootstrapSigner.clusterInfo
+        return [
+            (Self.metadata(Self.configName, in: "kube-system"), shared),
+            (Self.metadata("kubeadm-config", in: "kube-system"), ["ClusterConfiguration": self.clusterConfiguration]),
+            (Self.metadata("kubelet-config", in: "kube-system"), ["kubelet": self.kubeletConfiguration]),
+            (Self.metadata(info.name, in: info.namespace), ["kubeconfig": try kubeconfig.yaml()]),
+        ].map { metadata, data in
+            CoreV1.ConfigMap {
+                $0.metadata = metadata
+                $0.data = data
+            }
+        }
+    }
+
+    private var clusterConfiguration: String {
+        """
+        apiVersion: kubeadm.k8s.io/v1beta4
+        kind: ClusterConfiguration
+        clusterName: \(AdministratorFile.clusterName)
+        controlPlaneEndpoint: \(self.endpoint)
+        kubernetesVersion: \(ProductVersion.kubernetes)
+        networking:
+          dnsDomain: \(self.options.domain)
+          podSubnet: \(self.options.podRange)
+          serviceSubnet: \(self.options.serviceRange)
+
+        """
+    }
+
+    /// For kubelets that `kubeadm join` sets up. The API server verifies their serving certificates.
+    private var kubeletConfiguration: String {
+        """
+        apiVersion: kubelet.config.k8s.io/v1beta1
+        kind: KubeletConfiguration
+        authentication:
+          x509: {clientCAFile: /etc/kubernetes/pki/ca.crt}
+        cgroupDriver: systemd
+        clusterDNS: [\(self.options.dnsServiceAddress)]
+        clusterDomain: \(self.options.domain)
+        rotateCertificates: true
+        serverTLSBootstrap: true
+        staticPodPath: /etc/kubernetes/manifests
+
+        """
+    }
+
+    // MARK: RBAC
+
+    private static let approver = "martlet:\(KubeletServingApprover.name)"
+    private static let nodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
+    private static let bootstrappers = RBACV1.Subject(kind: "Group", name: BootstrapToken.group)
+
+    private static var clusterRoles: [RBACV1.ClusterRole] {
+        let group = "certificates.k8s.io"
+        let approval = [
+            Self.rule(["update"], on: "certificatesigningrequests/approval", group: group),
+            Self.rule(["approve"], on: "signers", group: group, names: ["kubernetes.io/kubelet-serving"]),
+        ]
+        return [("martlet:get-nodes", [Self.rule(["get", "list"], on: "nodes")]), (Self.approver, approval)]
+            .map { name, rules in
+                RBACV1.ClusterRole {
+                    $0.metadata = Self.metadata(name)
+                    $0.rules = rules
+                }
+            }
+    }
+
+    private static var clusterRoleBindings: [RBACV1.ClusterRoleBinding] {
+        let account = "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
+        return [
+            ("martlet:get-nodes", "martlet:get-nodes", Self.bootstrappers),
+            // A worker's service proxy, pod router and DNS server go by its kubelet's certificate.
+            ("martlet:node-proxier", "system:node-proxier", Self.nodes),
+            (Self.approver, Self.approver, RBACV1.Subject(kind: "User", name: account)),
+        ].map { name, role, subject in
+            RBACV1.ClusterRoleBinding {
+                $0.metadata = Self.metadata(name)
+                $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: role)
+                $0.subjects = [subject]
+            }
+        }
+    }
+
+    /// A role to read each of the ConfigMaps, and its binding.
+    private static var readers: [(role: RBACV1.Role, binding: RBACV1.RoleBinding)] {
+        let (info, joining) = (BootstrapSigner.clusterInfo, [Self.bootstrappers, Self.nodes])
+        let anonymous = [RBACV1.Subject(kind: "User", name: "system:anonymous")]
+        return [
+            (Self.metadata("martlet:nodes-martlet-config", in: "kube-system"), Self.configName, joining),
+            (Self.metadata("kubeadm:nodes-kubeadm-config", in: "kube-system"), "kubeadm-config", joining),
+            (Self.metadata("kubeadm:kubelet-config", in: "kube-system"), "kubelet-config", joining),
+            (Self.metadata("kubeadm:bootstrap-signer-clusterinfo", in: info.namespace), info.name, anonymous),
+        ].map { metadata, configMap, subjects in
+            let role = RBACV1.Role {
+                $0.metadata = metadata
+                $0.rules = [Self.rule(["get"], on: "configmaps", names: [configMap])]
+            }
+            let binding = RBACV1.RoleBinding {
+                $0.metadata = metadata
+                $0.roleRef = RBACV1.RoleRef(kind: "Role", name: metadata.name)
+                $0.subjects = subjects
+            }
+            return (role, binding)
+        }
+    }
+
+    private static func rule(
+        _ verbs: [String],
+        on resource: String,
+        group: String = "",
+        names: [String] = []
+    ) -> RBACV1.PolicyRule {
+        RBACV1.PolicyRule {
+            $0.verbs = verbs
+            $0.apiGroups = [group]
+            $0.resources = [resource]
+            $0.resourceNames = names
+        }
+    }
+}

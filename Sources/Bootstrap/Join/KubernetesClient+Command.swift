@@ -1,0 +1,50 @@
+internal import Core
+internal import Identity
+internal import KubernetesClient
+internal import Logging
+
+extension KubernetesClient {
+    /// Runs one step of a command with a client of its own, and within the time that a step may take.
+    static func with<Result: Sendable>(
+        _ configuration: ClientConfiguration,
+        logger: Logger,
+        _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
+    ) async throws -> Result {
+        let client = try KubernetesClient(configuration, logger: logger)
+        do {
+            let result = try await withStepTimeout("the control plane") { try await body(client) }
+            await client.shutdown()
+            return result
+        } catch {
+            await client.shutdown()
+            throw error
+        }
+    }
+
+    /// The same with the server and the credentials of a kubeconfig.
+    static func with<Result: Sendable>(
+        kubeconfig path: String,
+        logger: Logger,
+        _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
+    ) async throws -> Result {
+        let configuration = try ClientConfiguration(ClientFlags.connection(path), userAgent: "martlet")
+        return try await Self.with(configuration, logger: logger, body)
+    }
+}
+
+/// Cancels `body` after a minute, and throws that `awaited` was waited for in vain.
+func withStepTimeout<Result: Sendable>(
+    _ awaited: String,
+    _ body: @escaping @Sendable () async throws -> Result
+) async throws -> Result {
+    try await withThrowingTaskGroup(of: Result.self) { group in
+        group.addTask { try await body() }
+        group.addTask {
+            try await SystemWallClock().sleep(for: .seconds(60))
+            throw BootstrapError(.notReady, "timed out after a minute waiting for \(awaited): run this command again")
+        }
+        defer { group.cancelAll() }
+        guard let result = try await group.next() else { throw CancellationError() }
+        return result
+    }
+}

@@ -1,0 +1,23 @@
+internal import Crypto
+internal import SwiftASN1
+internal import X509
+
+/// A certificate with the hash of its public key (RFC 7469 §2.4), which outlasts renewals with the same key.
+package struct PublicKeyPin: Hashable, Sendable {
+    /// As `--discovery-token-ca-cert-hash` takes it: `sha256:` and 64 hexadecimal digits.
+    package let hash: String
+    package let certificatePEM: String
+
+    /// The pins of all certificates of a PEM bundle; throws when one cannot be read.
+    package static func all(in bundle: String) throws(IdentityError) -> [PublicKeyPin] {
+        do {
+            return try PEMDocument.parseMultiple(pemString: bundle).map { document in
+                let key = try Certificate(pemDocument: document).publicKey.serializeAsPEM().derBytes
+                let hash = HashName.hexadecimal(SHA256.hash(data: key))
+                return PublicKeyPin(hash: "sha256:\(hash)", certificatePEM: document.pemString + "\n")
+            }
+        } catch {
+            throw IdentityError(.invalidCertificate, "read a CA bundle", cause: error)
+        }
+    }
+}

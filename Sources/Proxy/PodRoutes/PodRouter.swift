@@ -1,0 +1,137 @@
+package import Core
+internal import Glibc
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Linux
+package import Logging
+
+/// The pod network between nodes: keeps a route to every other node's pod CIDR, without NAT. Routes stay when it ends.
+package struct PodRouter: Sendable {
+    /// The transport of packets between nodes (`--network-backend`).
+    package enum Backend: String, Sendable, CaseIterable {
+        /// Plain routes to nodes on the same link, VXLAN to all others.
+        case auto
+        /// Plain routes only, at the link's full MTU.
+        case routes
+        /// VXLAN only, for networks that drop packets with foreign addresses.
+        case vxlan
+
+        /// The MTU for the pods of the node with this address; nil when no link has the address.
+        package func podMTU(nodeAddress: String) throws -> Int? {
+            let link = try HostLinks().links.values.first { $0.addresses.contains(nodeAddress) }
+            // Outer IPv4, UDP and VXLAN headers, and the inner Ethernet header (RFC 7348 §5).
+            return link.map { $0.mtu - (self == .routes ? 0 : 50) }
+        }
+    }
+
+    /// A node's place in the pod network.
+    package struct Configuration: Sendable {
+        let backend: Backend
+        let nodeAddress: IPAddress
+        let podRange: CIDR
+        let nodePodRange: CIDR
+        let tunnel: String
+
+        /// - Parameter tunnel: the name of the VXLAN device, which exists only while a node is reached through it.
+        package init(backend: Backend, nodeAddress: IPAddress, podRange: CIDR, nodePodRange: CIDR, tunnel: String) {
+            self.backend = backend
+            self.nodeAddress = nodeAddress
+            self.podRange = podRange
+            self.nodePodRange = nodePodRange
+            self.tunnel = tunnel
+        }
+    }
+
+    private static let checkInterval = Duration.seconds(5)
+    /// The UDP port that firewall guides for Kubernetes name; Linux had it before IANA assigned 4789.
+    private static let vxlanPort = 8472
+
+    private let configuration: Configuration
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+
+    /// A router that watches nodes through `client`.
+    package init(_ configuration: Configuration, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        self.configuration = configuration
+        self.client = client
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// Keeps the routes until cancelled.
+    package func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let nodes = try informers.informer(CoreV1.Node.self)
+        let bell = Doorbell()
+        nodes.onChange { old, new in
+            if old?.spec.podCIDR != new?.spec.podCIDR || old?.internalIPv4 != new?.internalIPv4 { bell.ring() }
+        }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addPart("pod routes") {
+                await informers.waitForSync()
+                while !Task.isCancelled {
+                    do {
+                        try await self.sync(nodes.list())
+                    } catch  where !Task.isCancelled {
+                        self.logger.error("failed to sync pod routes", metadata: [LogKey.error: "\(error)"])
+                    }
+                    await bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                }
+            }
+            try await group.next()
+        }
+    }
+
+    /// Removes the routes into `podRange` and the VXLAN device; does nothing where there are none.
+    package static func remove(podRange: CIDR, tunnel: String) async throws {
+        if if_nametoindex(tunnel) != 0 { try await Self.batch("ip", ["link delete \(tunnel)"]) }
+        let found = try KernelRoutes(podRange: podRange, tunnel: tunnel).plan
+        try await Self.batch("ip", RoutePlan().ipCommands(from: found, tunnel: tunnel))
+    }
+
+    private func sync(_ nodes: [CoreV1.Node]) async throws {
+        let (range, tunnel) = (self.configuration.podRange, self.configuration.tunnel)
+        var kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
+        let plan = RoutePlan(nodes: nodes, connected: kernel.connected, configuration: self.configuration)
+        let linkCommands = try self.linkCommands(needsTunnel: !plan.forwarding.isEmpty)
+        if !linkCommands.isEmpty {
+            try await Self.batch("ip", linkCommands)
+            kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
+        }
+        try await Self.batch("bridge", plan.bridgeCommands(from: kernel.plan, tunnel: tunnel))
+        try await Self.batch("ip", plan.ipCommands(from: kernel.plan, tunnel: tunnel))
+        guard plan.unreachable.isEmpty else {
+            let names = plan.unreachable.joined(separator: ", ")
+            throw ProxyError(.noRoute, "--network-backend routes cannot reach nodes on other links: \(names)")
+        }
+    }
+
+    /// The input for `ip -batch` that makes, replaces or deletes the VXLAN device.
+    private func linkCommands(needsTunnel: Bool) throws -> [String] {
+        let (range, tunnel) = (self.configuration.nodePodRange, self.configuration.tunnel)
+        let link = try HostLinks().links[tunnel]
+        let deletion = link == nil ? [] : ["link delete \(tunnel)"]
+        guard needsTunnel else { return deletion }
+        guard let mtu = try Backend.vxlan.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
+            throw ProxyError(.noRoute, "no link has the node's address \(self.configuration.nodeAddress)")
+        }
+        if let link, link.isUp, link.mtu == mtu, link.addresses == ["\(range.address)"] { return [] }
+        // Clusters that share a machine have different pod ranges, and so get different network identifiers.
+        let identifier = self.configuration.podRange.address.bytes.prefix(3).reduce(0) { $0 << 8 | Int($1) }
+        return deletion + [
+            "link add \(tunnel) address \(RoutePlan.endpointMAC(of: range)) mtu \(mtu) "
+                + "type vxlan id \(identifier) dstport \(Self.vxlanPort) nolearning",
+            "address add \(range.address)/32 dev \(tunnel)",
+            "link set \(tunnel) up",
+        ]
+    }
+
+    /// With `-force`, the failure of one node's entry keeps no other from being made.
+    private static func batch(_ name: String, _ commands: [String]) async throws {
+        guard !commands.isEmpty else { return }
+        guard let program = Program(name) else { throw ProxyError(.programMissing, "\(name): install iproute2") }
+        try await program.run(["-force", "-batch", "-"], input: commands.joined(separator: "\n") + "\n")
+    }
+}
