@@ -7,6 +7,8 @@ struct SchemaValidator {
     static let errorsMax = 200
 
     private(set) var errors: [FieldError] = []
+    /// The number of schemas that were applied to a value.
+    private var matches = 0
 
     /// Validates a whole object against its schema.
     /// - Parameter old: the object before the change; nil where it is new.
@@ -25,6 +27,7 @@ struct SchemaValidator {
     ) {
         if let old, old == value { return }
         guard self.errors.count < Self.errorsMax else { return }
+        self.matches += 1
         if !isNested, let fault = SchemaTypes.fault(value, schema) {
             return self.add(
                 place,
@@ -114,29 +117,29 @@ struct SchemaValidator {
     // MARK: Schemas beside each other
 
     private mutating func validateCombinations(_ value: JSONValue, rules: SchemaRuleSet, at place: SchemaPlace) {
-        func errors(_ schema: StructuralSchema) -> [FieldError] {
+        func result(_ schema: StructuralSchema) -> Self {
             var validator = Self()
             validator.validate(value, schema: schema, at: place, old: nil, isNested: schema.type.isEmpty)
-            return validator.errors
+            return validator
         }
         if !rules.anyOf.isEmpty {
-            let results = rules.anyOf.map(errors)
-            if results.allSatisfy({ !$0.isEmpty }) {
+            let results = rules.anyOf.map(result)
+            if results.allSatisfy({ !$0.errors.isEmpty }) {
                 self.combine(place, "must validate at least one schema (anyOf)")
-                self.errors += results.min { $0.count < $1.count } ?? []
+                self.addNearest(of: results)
             }
         }
         if !rules.oneOf.isEmpty {
-            let results = rules.oneOf.map(errors)
-            let count = results.count(where: \.isEmpty)
+            let results = rules.oneOf.map(result)
+            let count = results.count(where: \.errors.isEmpty)
             if count != 1 {
                 let found = count == 0 ? "Found none valid" : "Found \(count) valid alternatives"
                 self.combine(place, "must validate one and only one schema (oneOf). \(found)")
-                if count == 0 { self.errors += results.min { $0.count < $1.count } ?? [] }
+                if count == 0 { self.addNearest(of: results) }
             }
         }
         if !rules.allOf.isEmpty {
-            let results = rules.allOf.map(errors)
+            let results = rules.allOf.map { result($0).errors }
             if results.contains(where: { !$0.isEmpty }) {
                 self.errors += results.flatMap(\.self)
                 let valid = results.count(where: \.isEmpty)
@@ -144,9 +147,16 @@ struct SchemaValidator {
                 self.combine(place, "must validate all the schemas (allOf)\(found)")
             }
         }
-        if let not = rules.not, errors(not).isEmpty {
+        if let not = rules.not, result(not).errors.isEmpty {
             self.combine(place, "must not validate the schema (not)")
         }
+    }
+
+    /// Adds the errors of the alternative that says most about the value; of the first among equals.
+    private mutating func addNearest(of failures: [Self]) {
+        guard let nearest = failures.max(by: { $0.matches < $1.matches }) else { return }
+        self.errors += nearest.errors
+        self.matches += nearest.matches
     }
 
     private mutating func combine(_ place: SchemaPlace, _ text: String) {

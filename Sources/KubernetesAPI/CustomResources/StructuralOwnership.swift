@@ -14,6 +14,9 @@ package struct StructuralOwnership: OwnershipSchema {
     }
 
     private let place: Place
+    /// True below a schema with `x-kubernetes-preserve-unknown-fields`: apply takes unknown fields at any depth there,
+    /// and leaves it to pruning which of them stay.
+    private var takesUnknown = false
 
     /// The rules of a whole object.
     package init(_ schema: StructuralSchema) {
@@ -24,8 +27,10 @@ package struct StructuralOwnership: OwnershipSchema {
         self.place = place
     }
 
-    private static func value(_ schema: StructuralSchema) -> Self {
-        Self(schema.isEmbedded ? .resource(schema) : .value(schema))
+    private func child(_ schema: StructuralSchema, of parent: StructuralSchema) -> Self {
+        var child = Self(schema.isEmbedded ? .resource(schema) : .value(schema))
+        child.takesUnknown = self.takesUnknown || parent.keepsUnknown
+        return child
     }
 
     package var structure: FieldStructure {
@@ -60,18 +65,20 @@ package struct StructuralOwnership: OwnershipSchema {
             switch name {
             case "apiVersion", "kind": return Self(.text)
             case "metadata": return Self(.declared(MessageOwnership(MetaV1.ObjectMeta.schema)))
-            default: return Self.member(name, of: schema)
+            default: return self.member(name, of: schema)
             }
-        case .value(let schema): return Self.member(name, of: schema)
+        case .value(let schema): return self.member(name, of: schema)
         case .declared(let rules): return rules.member(name).map { Self(.declared($0)) }
         case .free: return self
         case .text: return nil
         }
     }
 
-    private static func member(_ name: String, of schema: StructuralSchema) -> StructuralOwnership? {
-        if let member = schema.member(name) { return Self.value(member) }
-        return schema.keepsUnknown || schema.additional != nil ? Self(.free) : nil
+    private func member(_ name: String, of schema: StructuralSchema) -> StructuralOwnership? {
+        if let member = schema.member(name) { return self.child(member, of: schema) }
+        let isOpen = self.takesUnknown || schema.keepsUnknown || schema.additional != nil
+        if case .value = self.place, schema.properties.isEmpty { return Self(.free) }
+        return isOpen ? Self(.free) : nil
     }
 
     package func declares(_ name: String) -> Bool {
@@ -86,7 +93,7 @@ package struct StructuralOwnership: OwnershipSchema {
 
     package var element: StructuralOwnership? {
         switch self.place {
-        case .value(let schema): schema.items.map(Self.value) ?? Self(.free)
+        case .value(let schema): schema.items.map { self.child($0, of: schema) } ?? Self(.free)
         case .declared(let rules): rules.element.map { Self(.declared($0)) }
         case .resource, .text, .free: nil
         }

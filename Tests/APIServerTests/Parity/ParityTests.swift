@@ -12,7 +12,7 @@ struct ParityTests {
     private static let original = ProcessInfo.processInfo.environment["MARTLET_RECORD_FROM"]
 
     @Test(arguments: [
-        "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "watches",
+        "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "schemas", "watches",
     ])
     func answersAreTheOriginals(name: String) async throws {
         var transcript = try ParityRecording(name)

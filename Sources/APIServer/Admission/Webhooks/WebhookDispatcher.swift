@@ -40,19 +40,18 @@ struct WebhookDispatcher: Sendable {
         attributes: AdmissionAttributes,
         definition: ResourceDefinition
     ) async throws -> AdmissionV1.AdmissionResponse {
-        let (peer, url) = try await self.peer(hook)
         let request = self.request(attributes, definition)
         let review = AdmissionV1.AdmissionReview { $0.request = request }
-        let timeout = Duration.seconds(Int(hook.timeoutSeconds))
         let answer: RemoteServers.Answer
         do {
-            let body = MessageJSONEncoder.encode(review.underlying)
-            answer = try await self.servers.send("POST", peer, body: body, timeout: timeout)
-        } catch let error as TransportError where error.code == .timedOut {
-            throw Failure(text: "failed to call webhook: Post \"\(url)\": context deadline exceeded")
+            answer = try await WebhookServices(stored: self.stored).post(
+                MessageJSONEncoder.encode(review.underlying),
+                to: .init(hook.client),
+                timeoutSeconds: Int(hook.timeoutSeconds),
+                through: self.servers
+            )
         } catch {
-            let cause = (error as? TransportError)?.dialingText ?? "\(error)"
-            throw Failure(text: "failed to call webhook: Post \"\(url)\": \(cause)")
+            throw Failure(text: "failed to call webhook: \(error)")
         }
         guard (200..<300).contains(answer.status) else {
             let text = String(decoding: answer.bytes.prefix(1024), as: UTF8.self)
@@ -114,32 +113,6 @@ struct WebhookDispatcher: Sendable {
         if attributes.operation != .delete { request.object.raw = raw(attributes.object) }
         if let old = attributes.old { request.oldObject.raw = raw(old) }
         return request
-    }
-
-    /// The webhook's server, and its URL as shown in messages.
-    private func peer(_ hook: WebhookHook) async throws -> (RemoteServers.Peer, String) {
-        let services = WebhookServices(stored: self.stored)
-        let timeout = "timeout=\(hook.timeoutSeconds)s"
-        if let text = hook.client.url {
-            var url = try RemoteURL(text)
-            url.path += (url.path.contains("?") ? "&" : "?") + timeout
-            return (services.peer(url, hook.client.caBundle), "\(text)?\(timeout)")
-        }
-        guard let service = hook.client.service else { throw Failure(text: "webhook has neither URL nor service") }
-        let reference = WebhookServices.Reference(
-            namespace: service.namespace,
-            name: service.name,
-            port: service.port,
-            path: service.path
-        )
-        let path = service.path ?? "/"
-        let place = "\(reference.host):\(reference.portNumber)\(path.hasPrefix("/") ? path : "/" + path)"
-        let shown = "https://\(place)?\(timeout)"
-        do {
-            return (try await services.peer(reference, hook.client.caBundle, query: "?" + timeout), shown)
-        } catch let error as StatusError {
-            throw Failure(text: "failed to call webhook: Post \"\(shown)\": \(error.status.message)")
-        }
     }
 }
 

@@ -4,7 +4,7 @@ internal import Wire
 
 /// Asks a custom resource's webhook to turn objects from one version into another (`ConversionReview`).
 struct CustomConverter: Sendable {
-    private static let timeout = Duration.seconds(30)
+    private static let timeoutSeconds = 30
     private static let group = "apiextensions.k8s.io"
     /// The versions of reviews that are known here.
     private static let reviewVersions = ["v1", "v1beta1"]
@@ -82,8 +82,8 @@ struct CustomConverter: Sendable {
                 "uid": .string(uid), "desiredAPIVersion": .string(apiVersion), "objects": .array(objects),
             ],
         ]
-        let peer = try await self.services.peer(client)
-        let answer = try await self.servers.send("POST", peer, body: review.encoded, timeout: Self.timeout)
+        let answer = try await self.services
+            .post(review.encoded, to: .init(client), timeoutSeconds: Self.timeoutSeconds, through: self.servers)
         guard (200..<300).contains(answer.status) else {
             throw StatusError.internalError("the server answered with status \(answer.status)")
         }

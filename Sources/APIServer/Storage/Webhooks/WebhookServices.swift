@@ -1,52 +1,74 @@
 internal import KubernetesAPI
+internal import Transport
+internal import Wire
 
-/// Finds the servers of webhooks that are named by URL or by service.
+/// Calls the servers of admission and conversion webhooks, which are named by URL or by service.
 struct WebhookServices: Sendable {
-    /// A service as configurations name it.
-    struct Reference: Sendable {
-        var namespace: String
-        var name: String
-        var port: Int32?
-        var path: String?
+    /// A webhook's `clientConfig`, of either API group.
+    struct Target: Sendable {
+        var url: String?
+        var service: (namespace: String, name: String, port: Int32?, path: String?)?
+        var caBundle: [UInt8]
+    }
 
-        /// The name that the server's certificate must bear.
-        var host: String { "\(self.name).\(self.namespace).svc" }
-        var portNumber: Int32 { self.port ?? 443 }
+    /// A call that got no answer, in the words of Go's HTTP client.
+    struct CallFailure: Error, CustomStringConvertible {
+        let description: String
     }
 
     let stored: StoredObjects
 
-    func peer(_ client: APIExtensionsV1.WebhookClientConfig) async throws -> RemoteServers.Peer {
-        if let text = client.url { return self.peer(try RemoteURL(text), client.caBundle) }
-        guard let service = client.service else {
+    /// Posts a review; throws `CallFailure` unless there is an answer, whatever its status.
+    func post(
+        _ body: [UInt8],
+        to target: Target,
+        timeoutSeconds: Int,
+        through servers: RemoteServers
+    ) async throws -> RemoteServers.Answer {
+        let query = "timeout=\(timeoutSeconds)s"
+        do {
+            var peer = try await self.peer(target)
+            peer.url.path += (peer.url.path.contains("?") ? "&" : "?") + query
+            peer.authorityPEM = target.caBundle.isEmpty ? nil : String(decoding: target.caBundle, as: UTF8.self)
+            return try await servers.send("POST", peer, body: body, timeout: .seconds(timeoutSeconds))
+        } catch {
+            let cause =
+                switch error {
+                case let error as TransportError:
+                    error.code == .timedOut ? "context deadline exceeded" : error.dialingText
+                case let error as StatusError: error.status.message
+                default: "\(error)"
+                }
+            throw CallFailure(description: "Post \"\(target.shownURL)?\(query)\": \(cause)")
+        }
+    }
+
+    private func peer(_ target: Target) async throws -> RemoteServers.Peer {
+        if let text = target.url { return RemoteServers.Peer(url: try RemoteURL(text)) }
+        guard let (namespace, name, port, path) = target.service else {
             throw StatusError.internalError("webhook has neither URL nor service")
         }
-        let reference = Reference(
-            namespace: service.namespace,
-            name: service.name,
-            port: service.port,
-            path: service.path
-        )
-        return try await self.peer(reference, client.caBundle)
-    }
-
-    func peer(_ url: RemoteURL, _ authority: [UInt8]) -> RemoteServers.Peer {
-        RemoteServers.Peer(url: url, authorityPEM: Self.text(authority))
-    }
-
-    /// - Throws: why the service leads nowhere.
-    func peer(_ service: Reference, _ authority: [UInt8], query: String = "") async throws -> RemoteServers.Peer {
         let resolver = ServiceResolver(stored: self.stored, usesEndpoints: self.stored.routesToEndpoints)
-        let location = try await resolver.location(
-            namespace: service.namespace,
-            name: service.name,
-            port: service.portNumber
-        )
-        let url = RemoteURL(host: location.host, port: location.port, path: (service.path ?? "/") + query)
-        return RemoteServers.Peer(url: url, authorityPEM: Self.text(authority), serverName: service.host)
+        let location = try await resolver.location(namespace: namespace, name: name, port: port ?? 443)
+        let url = RemoteURL(host: location.host, port: location.port, path: path ?? "/")
+        return RemoteServers.Peer(url: url, serverName: "\(name).\(namespace).svc")
+    }
+}
+
+extension WebhookServices.Target {
+    init(_ client: AdmissionRegistrationV1.WebhookClientConfig) {
+        let service = client.service.map { ($0.namespace, $0.name, $0.port, $0.path) }
+        self.init(url: client.url, service: service, caBundle: client.caBundle)
     }
 
-    private static func text(_ authority: [UInt8]) -> String? {
-        authority.isEmpty ? nil : String(decoding: authority, as: UTF8.self)
+    init(_ client: APIExtensionsV1.WebhookClientConfig) {
+        let service = client.service.map { ($0.namespace, $0.name, $0.port, $0.path) }
+        self.init(url: client.url, service: service, caBundle: client.caBundle)
+    }
+
+    /// The URL in messages, where a service has its DNS name.
+    fileprivate var shownURL: String {
+        guard self.url == nil, let (namespace, name, port, path) = self.service else { return self.url ?? "" }
+        return "https://\(name).\(namespace).svc:\(port ?? 443)/\((path ?? "").trimmingPrefix("/"))"
     }
 }
