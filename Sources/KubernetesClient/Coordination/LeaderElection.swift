@@ -37,9 +37,11 @@ package struct LeaderElection: Sendable {
     }
 
     /// This process leads.
-    package func isLeader(now: Instant) -> Bool {
-        guard let renewedAt = self.renewedAt else { return false }
-        return now - renewedAt < Self.renewDeadline
+    package func isLeader(now: Instant) -> Bool { self.remainingTerm(now: now) > .zero }
+
+    /// The time for which this process leads without another renewal.
+    func remainingTerm(now: Instant) -> Duration {
+        self.renewedAt.map { max(.zero, Self.renewDeadline - (now - $0)) } ?? .zero
     }
 
     /// Decides on the lease as it was read; nil when there is none.

@@ -49,13 +49,30 @@ package struct LeaderElector: Sendable {
         do {
             while election.isLeader(now: self.clock.steady()) {
                 try await self.clock.sleep(for: LeaderElection.retryPeriod)
-                await self.attempt(&election)
+                election = await self.renewed(election)
             }
         } catch {
             await self.release(election)
             throw error
         }
         throw LeadershipLost()
+    }
+
+    /// One attempt, given up at the renew deadline: a server that hangs must not keep a leader in office.
+    private func renewed(_ election: LeaderElection) async -> LeaderElection {
+        await withTaskGroup(of: LeaderElection.self) { group in
+            group.addTask {
+                var election = election
+                await self.attempt(&election)
+                return election
+            }
+            group.addTask {
+                try? await self.clock.sleep(for: election.remainingTerm(now: self.clock.steady()))
+                return election
+            }
+            defer { group.cancelAll() }
+            return await group.next() ?? election
+        }
     }
 
     private func attempt(_ election: inout LeaderElection) async {
