@@ -7,7 +7,7 @@ export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 conntrack busybox-static ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libtomlplusplus-dev pkg-config crun $(RUN_PACKAGES)
-PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq apparmor
+PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq procps apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
 # The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.
@@ -22,7 +22,7 @@ endif
 RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES)
 UP_FLAGS ?=
 
-.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-node soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-node bench-cluster soak pause simulate fuzz up reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -122,6 +122,10 @@ bench-api: release ## Print this API server's costs and rates, and those of KUBE
 
 bench-node: test-deps release ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
 	$(SUDO) .build/release/martlet bench node --pods $(if $(QUICK),5,50)
+
+bench-cluster: test-deps release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
+	$(call install,iperf3 iputils-ping)
+	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
 
 soak: release ## Create and delete RATE pods a second on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
 	$(SUDO) .build/release/martlet bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) $(if $(BESIDE),--beside $(BESIDE))

@@ -61,7 +61,7 @@ func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
-    "APIServer", "CEL", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim", "Store", "Transport",
+    "APIServer", "Bootstrap", "CEL", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim", "Store", "Transport",
 ]
 
 let package = Package(
@@ -173,8 +173,8 @@ let package = Package(
             "Bootstrap",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
-                "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy",
-                "DNS", nio, arguments, logging, subprocess,
+                "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
+                "Proxy", "DNS", nio, arguments, logging, subprocess,
             ]
         ),
         library(
@@ -250,7 +250,7 @@ let package = Package(
         ),
         tests(
             "KubernetesClientTests",
-            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", nio]
+            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", "TestSupport", nio, logging]
         ),
         tests(
             "APIServerTests",
@@ -308,7 +308,7 @@ let package = Package(
                 "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer", "Kubelet",
                 "Bootstrap", "TestSupport", arguments, logging,
             ],
-            resources: [.copy("Patterns"), .copy("described.yaml")]
+            resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.

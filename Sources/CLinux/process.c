@@ -107,6 +107,11 @@ int martlet_pidfd_open(int pid) {
     return descriptor < 0 ? -errno : (int)descriptor;
 }
 
+int martlet_pidfd_getfd(int descriptor, int number) {
+    long copy = syscall(SYS_pidfd_getfd, descriptor, number, 0);
+    return copy < 0 ? -errno : (int)copy;
+}
+
 int martlet_pidfd_send_signal(int descriptor, int number) {
     return syscall(SYS_pidfd_send_signal, descriptor, number, NULL, 0) == 0 ? 0 : -errno;
 }

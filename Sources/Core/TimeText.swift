@@ -48,6 +48,14 @@ package enum TimeText {
         Self.rfc1123(seconds: instant.secondsSinceEpoch, zoneName: "GMT")
     }
 
+    /// The seconds since the epoch of a text that `httpDate` writes; nil for any other.
+    package static func decode(httpDate text: String) -> Int64? {
+        let words = text.split(separator: " ")
+        guard words.count == 6, words[5] == "GMT", let index = CivilTime.monthNames.firstIndex(of: String(words[2]))
+        else { return nil }
+        return Self.decode("\(words[3])-\(index < 9 ? "0" : "")\(index + 1)-\(words[1])T\(words[4])Z")?.seconds
+    }
+
     /// RFC 1123 in UTC, which `zoneName` spells: `GMT` or `+0000`.
     package static func rfc1123(seconds: Int64, zoneName: String) -> String {
         let time = Self.clamped(seconds)

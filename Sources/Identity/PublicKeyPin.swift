@@ -21,3 +21,14 @@ package struct PublicKeyPin: Hashable, Sendable {
         }
     }
 }
+
+extension PublicKeyPin {
+    /// True if this certificate's key has signed the first certificate of a PEM text.
+    package func hasSigned(_ certificatePEM: String) -> Bool {
+        guard let own = try? Certificate(pemEncoded: self.certificatePEM),
+            let document = try? PEMDocument.parseMultiple(pemString: certificatePEM).first,
+            let other = try? Certificate(pemDocument: document)
+        else { return false }
+        return own.publicKey.isValidSignature(other.signature, for: other)
+    }
+}

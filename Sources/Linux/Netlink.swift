@@ -13,6 +13,7 @@ package enum Netlink {
     /// The kernel's parts of a dump are no longer than 32 KiB.
     private static let bufferBytes = 65_536
     private static let request: UInt16 = 1
+    private static let acknowledgement: UInt16 = 4
     private static let dump: UInt16 = 0x300
     /// The objects changed while they were told.
     private static let wasInterrupted: UInt16 = 0x10
@@ -30,22 +31,28 @@ package enum Netlink {
         _ body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>] {
         for _ in 0..<Self.attemptsMax {
-            if let answers = try Self.attempt(family, type: type, isDump: isDump, body: body) { return answers }
+            let flags = isDump ? Self.dump : 0
+            if let answers = try Self.attempt(family, type: type, flags: flags, body: body) { return answers }
         }
         throw SyscallError(call: "recv", object: "netlink", errno: EINTR)
+    }
+
+    /// Sends a request that changes something, and returns once the kernel has acknowledged it.
+    static func change(_ family: Family, type: UInt16, flags: UInt16 = 0, _ body: [UInt8]) throws(SyscallError) {
+        _ = try Self.attempt(family, type: type, flags: flags | Self.acknowledgement, body: body)
     }
 
     /// Nil when the objects changed meanwhile. Each has a socket of its own, so that no answer is taken for another's.
     private static func attempt(
         _ family: Family,
         type: UInt16,
-        isDump: Bool,
+        flags: UInt16,
         body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>]? {
         let socket = try Self.open(family)
         let header =
             Self.bytes(UInt32(Self.headerBytes + body.count)) + Self.bytes(type)
-            + Self.bytes(Self.request | (isDump ? Self.dump : 0)) + [UInt8](repeating: 0, count: 8)
+            + Self.bytes(Self.request | flags) + [UInt8](repeating: 0, count: 8)
         let message = header + body
         guard send(socket.number, message, message.count, 0) == message.count else {
             throw SyscallError(call: "send", object: "netlink", errno: errno)
@@ -58,11 +65,12 @@ package enum Netlink {
                 if kind == Self.done { return answers }
                 if kind == Self.error {
                     let number = Int32(bitPattern: Self.number(content.prefix(4)))
+                    if number == 0 { return answers }
                     throw SyscallError(call: "recv", object: "netlink", errno: -number)
                 }
                 answers.append(content)
             }
-            if !isDump { return answers }
+            if flags != Self.dump { return answers }
         }
     }
 
@@ -107,7 +115,7 @@ package enum Netlink {
         Self.attribute(type, bytes: Self.bytes(number))
     }
 
-    private static func attribute(_ type: UInt16, bytes value: [UInt8]) -> [UInt8] {
+    static func attribute(_ type: UInt16, bytes value: [UInt8]) -> [UInt8] {
         let bytes = Self.bytes(UInt16(4 + value.count)) + Self.bytes(type) + value
         return bytes + [UInt8](repeating: 0, count: -bytes.count & 3)
     }
@@ -117,7 +125,7 @@ package enum Netlink {
         bytes.reversed().reduce(0) { $0 << 8 | UInt32($1) }
     }
 
-    private static func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
+    static func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
         withUnsafeBytes(of: number) { Array($0) }
     }
 }

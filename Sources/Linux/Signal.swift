@@ -12,7 +12,10 @@ package enum Signal {
     package static let windowChange: Int32 = SIGWINCH
 
     /// Writes to a pipe or socket without a reader fail with an error instead of ending the process.
-    package static func ignoreBrokenPipes() { _ = Glibc.signal(SIGPIPE, SIG_IGN) }
+    package static func ignoreBrokenPipes() { Self.ignore([SIGPIPE]) }
+
+    /// Ignores signals from now on.
+    package static func ignore(_ numbers: [Int32]) { for number in numbers { _ = Glibc.signal(number, SIG_IGN) } }
 
     /// The number for a name as images spell it: `SIGTERM`, `TERM`, `15`, `SIGRTMIN+3`.
     package static func number(_ name: String) -> Int32? {

@@ -8,7 +8,7 @@ internal import Subprocess
 #endif
 
 /// A system program that is run to its end, with text as its input.
-struct Program: Sendable {
+package struct Program: Sendable {
     private static let directories = ["/usr/sbin", "/usr/bin", "/sbin", "/bin", "/usr/local/sbin", "/usr/local/bin"]
     private static let outputSizeBytesMax = 65_536
 
@@ -16,19 +16,25 @@ struct Program: Sendable {
     private let path: String
 
     /// Finds the program where systems keep such; nil when it is not installed.
-    init?(_ name: String) {
+    package init?(_ name: String) {
         guard let directory = Self.directories.first(where: { access("\($0)/\(name)", X_OK) == 0 }) else { return nil }
         self.name = name
         self.path = "\(directory)/\(name)"
     }
 
+    /// The program at an absolute path.
+    package init(path: String) {
+        self.name = path
+        self.path = path
+    }
+
     /// Runs the program; what it complained of is the error's message.
-    func run(_ arguments: [String], input: String = "") async throws {
+    package func run(_ arguments: [String], input: String = "") async throws {
         try await self.run(arguments, input: input, output: .discarded)
     }
 
     /// Runs the program and returns what it printed, which must not be much.
-    func output(_ arguments: [String]) async throws -> String {
+    package func output(_ arguments: [String]) async throws -> String {
         try await self.run(arguments, input: "", output: .string(limit: Self.outputSizeBytesMax))
     }
 

@@ -64,7 +64,7 @@ extension RuntimeConfiguration {
         return try Self.find(names, "OCI runtime")
     }
 
-    static let shimName = "containerd-shim-martlet-v1"
+    package static let shimName = "containerd-shim-martlet-v1"
 
     /// Finds the program of Martlet's shim.
     func findShim() throws -> String {

@@ -19,7 +19,7 @@ struct OwnObjectsTests {
     private static func configure(_ configuration: inout APIServer.Configuration) {
         configuration.ownObjectsInterval = .milliseconds(100)
         configuration.advertiseAddress = "192.0.2.1"
-        configuration.runsControlLoops = true
+        configuration.sharesStore = false
     }
 
     @Test func allThatIsDeletedComesBack() async throws {

@@ -47,6 +47,7 @@ struct RequestTests {
     )
     func datesAreWrittenForHTTP(seconds: Int64, text: String) {
         #expect(TimeText.httpDate(Instant(nanosecondsSinceEpoch: seconds * 1_000_000_000)) == text)
+        #expect(TimeText.decode(httpDate: text) == seconds)
     }
 
     @Test func queriesAreDecoded() {

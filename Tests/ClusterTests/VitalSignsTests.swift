@@ -30,7 +30,7 @@ struct VitalSignsTests {
     }
 
     @Test func tablesAreAligned() {
-        let table = BenchTable(rows: [["", "this build"], ["livez", "5 ms"], ["leases, late", "0", "3"]])
+        let table = TextColumns(rows: [["", "this build"], ["livez", "5 ms"], ["leases, late", "0", "3"]])
         #expect(table.lines == ["              this build", "livez         5 ms", "leases, late  0           3"])
     }
 }

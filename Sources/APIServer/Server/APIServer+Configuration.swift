@@ -105,6 +105,8 @@ extension APIServer {
         package var audit: AuditConfiguration?
         /// True if the scheduler and controllers run in this process.
         package var runsControlLoops = false
+        /// True if other API servers may serve the same store.
+        package var sharesStore = true
         /// The components that run in this process, by name, each with why it is not well.
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.

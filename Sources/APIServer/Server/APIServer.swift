@@ -317,9 +317,8 @@ package final class APIServer: Sendable {
                     clusterIP: self.allocation.addresses.address(at: 0),
                     address: address,
                     port: port,
-                    // Where all of the control plane is one process, no other serves on its store.
-                    leases: self.configuration.runsControlLoops
-                        ? nil : ServerLeases(store: self.service.store, address: address)
+                    leases: self.configuration.sharesStore
+                        ? ServerLeases(store: self.service.store, address: address) : nil
                 )
             },
             extensionAuthentication: { self.extensionAuthentication },

@@ -5,29 +5,8 @@ internal import Kubelet
 internal import KubernetesClient
 internal import Logging
 internal import Scheduler
-internal import Store
-internal import Transport
 
 extension Cluster {
-    /// The store for etcd's clients, at the loopback only.
-    func runStoreServer(_ member: StoreMember) async throws {
-        let url = "https://127.0.0.1:\(self.options.storePort)"
-        var configuration = StoreServer.Configuration(
-            listen: [.tcp(host: "127.0.0.1", port: self.options.storePort)],
-            tls: TLSServerConfiguration(
-                certificate: self.identity.certificate(.store),
-                clientCAPEM: self.identity.storeAuthority.certificatePEM,
-                clientCertificates: .required
-            )
-        )
-        configuration.name = self.options.nodeName
-        configuration.advertisedURLs = [url]
-        try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
-        let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))
-        try await server.bind()
-        try await server.run()
-    }
-
     /// The components other than the store and the API server, by name.
     var components: [NodeComponents.Component] {
         var components: [NodeComponents.Component] = [
@@ -35,21 +14,29 @@ extension Cluster {
             ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
             ("upkeep", self.keepRestored),
         ]
-        if let endpoint = self.options.endpoint {
-            let authorityPEM = self.identity.authority.certificatePEM
-            let objects = JoinObjects(options: self.options, endpoint: endpoint, authorityPEM: authorityPEM)
-            let logger = self.logger.of("join-objects")
-            components.append(
-                ("join-objects", { try await objects.run(self.makeInformers(), clock: self.clock, logger: logger) })
-            )
+        if self.options.endpoint != nil { components.append(("membership", self.keepMembership)) }
+        if let schedule = self.options.backupSchedule {
+            let (options, logger) = (self.options, self.logger.of("backup"))
+            components.append(("backup", { try await schedule.run(of: options, clock: self.clock, logger: logger) }))
         }
-        return components + self.node.all
+        return components
     }
 
     var node: NodeComponents {
-        NodeComponents(options: self.options, clock: self.clock, logger: self.logger, client: self.client) {
-            configuration,
-            logger in
+        let registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
+            let generation = (try? SharedKeys.generation(in: self.layout.pki)) ?? 0
+            return [
+                KeyRotation.bundleAnnotation: HashName.sha256(self.identity.authority.certificatePEM),
+                KeyRotation.generationAnnotation: "\(generation)",
+            ]
+        }
+        return NodeComponents(
+            options: self.options,
+            registration: registration,
+            supervisor: self.supervisor,
+            console: self.console,
+            client: self.client
+        ) { configuration, logger in
             configuration.serverCertificate = self.identity.certificate(.kubeletServer)
             configuration.clientCAPEM = self.identity.authority.certificatePEM
             return try Kubelet(
@@ -58,6 +45,21 @@ extension Cluster {
                 clock: self.clock,
                 logger: logger
             )
+        }
+    }
+
+    /// The name in leader elections; nil where there can be no other candidate. One process at a time runs a node, so
+    /// that after a restart it takes its own lease over without waiting.
+    private var candidate: String? { self.options.endpoint == nil ? nil : self.options.nodeName }
+
+    /// Stands for election again after losing the lease, which is no failure of this control plane.
+    private static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
+        while true {
+            do {
+                return try await run()
+            } catch is LeaderElector.LeadershipLost {
+                logger.warning("leadership lost")
+            }
         }
     }
 
@@ -85,17 +87,18 @@ extension Cluster {
             )
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
-        try await ControllerManager(configuration).run()
+        configuration.leaderElectionIdentity = self.candidate
+        try await Self.campaign(logger, ControllerManager(configuration).run)
     }
 
     private func runScheduler() async throws {
-        let configuration = Scheduler.Configuration(
+        var configuration = Scheduler.Configuration(
             client: try self.client(.scheduler),
             clock: self.clock,
             seed: .random(in: 0...UInt64.max),
             logger: self.logger.of("scheduler")
         )
-        try await Scheduler(configuration).run()
+        configuration.leaderElectionIdentity = self.candidate
+        try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
     }
-
 }

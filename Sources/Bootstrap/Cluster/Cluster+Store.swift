@@ -1,22 +1,143 @@
 internal import Core
+internal import Identity
 internal import Logging
 internal import Store
+internal import Synchronization
+internal import Transport
+
+/// The store's member in this process, from its opening to its end. State: `Mutex`.
+final class EmbeddedStore: Sendable {
+    private let state = Mutex<(member: StoreMember?, wasOpen: Bool)>((nil, false))
+
+    /// Nil while the store starts anew.
+    var member: StoreMember? { self.state.withLock(\.member) }
+
+    fileprivate var wasOpen: Bool { self.state.withLock(\.wasOpen) }
+
+    fileprivate func set(_ member: StoreMember?) { self.state.withLock { $0 = (member, true) } }
+}
 
 extension Cluster {
-    /// Opens the store, and makes the keys of its secrets if there are none yet.
-    func openStore() async throws -> StoreMember {
+    private static let voterPollInterval = Duration.milliseconds(20)
+
+    /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends.
+    func withStore(_ body: @escaping @Sendable (StoreMember) async throws -> Void) async throws {
+        let member = try await self.console.step("store") { try await self.openStore() }
+        self.store.set(member)
+        let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
+        // The bridge from cancellation: requests that the API server still answers need the other members.
+        let peers = Task {
+            guard self.options.endpoint != nil else { return }
+            do { try await self.servePeers(of: member) } catch { failed.finish(throwing: error) }
+        }
+        let result = await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("store") { try await member.waitForEnd() }
+            group.addPart("store's peers") {
+                for try await _ in peerFailure {}
+                await member.resign()
+            }
+            group.addTask {
+                if self.options.endpoint != nil {
+                    try await self.console.step("quorum") { try await self.becomeVoter(member) }
+                }
+                try await EncryptionKeys.prepare(self.layout.encryption, for: member)
+                try await body(member)
+            }
+            defer { group.cancelAll() }
+            return await group.nextResult()
+        }
+        peers.cancel()
+        await peers.value
+        self.store.set(nil)
+        await member.shutdown()
+        if case .failure(let error as StoreError) = result, error.isOfRemovedMember {
+            let remedy = "run `martlet reset`, and `martlet join --control-plane` to bring it back"
+            throw BootstrapError(.notReady, "this control plane was removed from its cluster: \(remedy)")
+        }
+        try result?.get()
+    }
+
+    private func openStore() async throws -> StoreMember {
+        guard self.layout.hasStore || !self.options.hasStore else {
+            throw BootstrapError(
+                .file,
+                "\(self.layout.store) holds no store: run `martlet join --control-plane` again or, if there is no "
+                    + "other control plane, `martlet reset` and `martlet restore` with a backup"
+            )
+        }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
-        configuration.forcesNewCluster = self.options.forcesNewCluster
+        // Once only: members may have joined by the time that the store starts anew.
+        configuration.forcesNewCluster = self.options.forcesNewCluster && !self.store.wasOpen
         // What a process in the background is told comes last.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
-        let member = try await StoreMember.open(configuration, logger: self.logger.of("store"))
-        do {
-            try await EncryptionKeys.prepare(self.layout.encryption, for: member)
-        } catch {
-            await member.shutdown()
-            throw error
+        if self.options.endpoint != nil { configuration.cluster = ClusterConfiguration(self.identity) }
+        return try await StoreMember.open(configuration, logger: self.logger.of("store"))
+    }
+
+    /// Waits for a quorum as long as it takes; a member that has just joined is promoted when it has caught up.
+    private func becomeVoter(_ member: StoreMember) async throws {
+        var said = self.clock.steady()
+        while true {
+            do {
+                return try await member.becomeVoter(peerURLs: [self.options.storePeerURL])
+            } catch {
+                if self.clock.steady() - said > .seconds(5) {
+                    said = self.clock.steady()
+                    let remedy = "start the other control planes; if they are lost for good, run `martlet recover`"
+                    self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
+                }
+                try await self.clock.sleep(for: Self.voterPollInterval)
+            }
         }
-        return member
+    }
+
+    private var storeServerTLS: TLSServerConfiguration {
+        TLSServerConfiguration(
+            certificate: self.identity.certificate(.store),
+            clientCAPEM: self.identity.storeAuthority.certificatePEM,
+            clientCertificates: .required
+        )
+    }
+
+    private func servePeers(of member: StoreMember) async throws {
+        var configuration = StoreServer.Configuration(listen: [])
+        configuration.listenToPeers = [.tcp(host: self.options.nodeAddress, port: self.options.storePeerPort)]
+        configuration.peerTLS = self.storeServerTLS
+        try await StoreServer.servePeers(configuration, member: member, logger: self.logger.of("store"))
+    }
+
+    /// The store for etcd's clients: at the loopback, and for other control planes at the node's address.
+    func runStoreServer(_ member: StoreMember) async throws {
+        let hosts = ["127.0.0.1"] + (self.options.endpoint == nil ? [] : [self.options.nodeAddress])
+        var configuration = StoreServer.Configuration(
+            listen: hosts.map { .tcp(host: $0, port: self.options.storePort) },
+            tls: self.storeServerTLS
+        )
+        configuration.name = self.options.nodeName
+        configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0):\(self.options.storePort)" }
+        let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))
+        try await server.bind()
+        try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
+        try await server.run()
+    }
+}
+
+extension ClusterConfiguration {
+    /// A control plane's member; as it is, the first of a new cluster.
+    init(_ identity: ClusterIdentity) {
+        let (name, urls) = (identity.options.nodeName, [identity.options.storePeerURL])
+        let clientURLs = [identity.options.storeClientURL]
+        self.init(
+            name: name,
+            peerURLs: urls,
+            clientURLs: clientURLs,
+            initialMembers: [.init(name: name, peerURLs: urls)]
+        )
+        // A cluster that is restored at the same address must not be taken for the old one by its members.
+        self.token = BootstrapToken().text
+        // A new leader within 0.6 to 1.2 s. With pre-vote, a member that was merely slow disturbs nobody.
+        self.electionTimeout = .milliseconds(600)
+        self.tls = identity.storeTLS(showing: .store)
     }
 }

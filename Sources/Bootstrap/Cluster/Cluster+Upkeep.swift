@@ -1,42 +1,85 @@
 internal import Core
+internal import Identity
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Store
+internal import Wire
 
 extension Cluster {
-    /// Brings back objects, files and links that were deleted or changed by hand, until the task is cancelled. The API
-    /// server looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
+    /// Brings back objects and links that were deleted or changed by hand, until the task is cancelled. The API server
+    /// looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
     /// `CertificateRenewal` after keys and the kubeconfig.
     func keepRestored() async throws {
-        let informers = self.makeInformers()
+        let informers = SharedInformers(self.ownClient, logger: self.logger.of("upkeep"))
         let caches = try DefaultObjects.Caches(informers)
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("informers") { try await informers.run() }
-            group.addPart("upkeep") {
-                while true {
-                    try await self.clock.tick(every: NodeComponents.upkeepInterval)
-                    await self.restore(caches: caches)
-                }
-            }
-            try await group.next()
+        let joinObjects = self.options.endpoint.map {
+            JoinObjects(options: self.options, endpoint: $0, authorityPEM: self.identity.authority.certificatePEM)
+        }
+        let keepers = try joinObjects?.keepers(informers) ?? []
+        let interval = joinObjects == nil ? NodeComponents.upkeepInterval : NodeComponents.followInterval
+        try await informers.run(passingEvery: interval) {
+            await self.restore(caches: caches)
+            for keep in keepers where self.isStoreLeader { await Self.attempt(self.logger, keep) }
         }
     }
 
     /// Brings back what is missing or changed by now. What cannot be brought back keeps nothing else from it.
     func restore(caches: DefaultObjects.Caches? = nil) async {
         await Self.attempt(self.logger) { try await PodBridge(options: self.options).ensure() }
-        await Self.attempt(self.logger) { try self.node.keepNetworkConfiguration() }
+        guard self.isStoreLeader else { return }
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
         }
     }
 
-    func makeInformers() -> SharedInformers {
-        SharedInformers(
-            client: self.ownClient,
-            clock: self.clock,
-            seed: .random(in: 0...UInt64.max),
-            logger: self.logger.of("upkeep")
-        )
+    /// Objects that name one control plane's address are kept by the store's leader, which is one that works.
+    private var isStoreLeader: Bool { self.store.member?.isLeader == true }
+
+    /// Keeps the store's members and the Nodes in step, until the task is cancelled.
+    func keepMembership() async throws {
+        let logger = self.logger.of("membership")
+        let informers = SharedInformers(self.ownClient, logger: logger)
+        let nodes = try informers.informer(CoreV1.Node.self)
+        var departures = MemberDepartures()
+        try await informers.run(passingEvery: NodeComponents.followInterval) {
+            guard let member = self.store.member else { return }
+            let others = member.members.filter { $0.id != member.memberID }
+            await Self.attempt(logger) { try StoreMembership.save(others, in: self.layout) }
+            await Self.attempt(logger) {
+                var missing: Set<UInt64> = []
+                for other in others where member.isLeader && nodes.get(ObjectKey(name: other.name)) == nil {
+                    if await !member.reaches(memberID: other.id) { missing.insert(other.id) }
+                }
+                for id in departures.departed(of: missing, now: self.clock.steady()) {
+                    try await member.removeMember(id: id)
+                    logger.notice("removed a store member without a Node", metadata: ["id": "\(String(id, radix: 16))"])
+                }
+                for node in nodes.list() where member.isLeader && node.isLeaving {
+                    try await self.ownClient.delete(CoreV1.Node.self, name: node.metadata.name)
+                }
+            }
+        }
+    }
+
+    /// Takes over the keys that a rotation has published, until the task is cancelled.
+    /// - Throws: `AuthorityRotated` once the files hold another CA.
+    func followSharedKeys() async throws {
+        let informers = SharedInformers(self.ownClient, logger: self.logger.of("shared-keys"))
+        let published = try informers.informer(CoreV1.ConfigMap.self, named: KeyRotation.configMap)
+        let key = CertificateKey(derivedFrom: self.identity.storeAuthority.privateKeyPEM)
+        try await informers.run(passingEvery: NodeComponents.followInterval) {
+            guard let keys = published.get(KeyRotation.configMap).flatMap({ SharedKeys($0, sealedWith: key) }) else {
+                return
+            }
+            var isRotated = false
+            await Self.attempt(self.logger) {
+                guard try keys.generation > SharedKeys.generation(in: self.layout.pki) else { return }
+                try keys.write(to: self.layout.pki)
+                isRotated = keys.authorityPEM != self.identity.authority.certificatePEM
+            }
+            if isRotated { throw AuthorityRotated() }
+        }
     }
 
     /// Logs a failure: the next pass tries again.
@@ -45,7 +88,33 @@ extension Cluster {
             try await body()
         } catch {
             guard !Task.isCancelled else { return }
-            logger.warning("failed to reconcile cluster defaults", metadata: [LogKey.error: "\(error)"])
+            logger.warning("failed to reconcile", metadata: [LogKey.error: "\(error)"])
+        }
+    }
+}
+
+extension SharedInformers {
+    /// Informers on the process's clock.
+    convenience init(_ client: KubernetesClient, logger: Logger) {
+        self.init(client: client, clock: CoalescingClock.system, seed: .random(in: 0...UInt64.max), logger: logger)
+    }
+
+    /// An informer of one object.
+    func informer<T: TypedMessage>(_ type: T.Type, named key: ObjectKey) throws -> Informer<T> {
+        try self.informer(namespace: key.namespace.nonEmpty, fieldSelector: "metadata.name=\(key.name)")
+    }
+
+    /// Runs the informers, and `pass` once their caches are filled and then at each tick, until it throws or the task
+    /// is cancelled.
+    func run(passingEvery interval: Duration, _ pass: () async throws -> Void) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.run() }
+            await self.waitForSync()
+            while true {
+                try Task.checkCancellation()
+                try await pass()
+                try await CoalescingClock.system.tick(every: interval)
+            }
         }
     }
 }

@@ -3,31 +3,34 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-package import Logging
+internal import Logging
 internal import Store
 internal import Transport
 
 /// The control plane and its node in this process.
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
-package struct Cluster: Sendable {
+struct Cluster: Sendable {
     let options: ClusterOptions
     let layout: ClusterLayout
     let identity: ClusterIdentity
     let console: Console
     let logger: Logger
     let clock = CoalescingClock.system
-    let supervisor = Supervisor()
+    let supervisor: Supervisor
+    let store = EmbeddedStore()
     /// For what the cluster does by itself, told from people in the audit log.
     let ownClient: KubernetesClient
 
     /// Prepares keys, certificates and the kubeconfig.
-    package init(_ options: ClusterOptions, console: Console, logger: Logger) async throws {
+    init(_ options: ClusterOptions, supervisor: Supervisor, console: Console, logger: Logger) async throws {
         self.options = options
+        self.supervisor = supervisor
         self.layout = ClusterLayout(options)
         self.console = console
         self.logger = logger
         try KernelSettingsRecord(path: self.layout.kernelSettings).note()
+        try SharedKeys.finishWriting(in: self.layout.pki)
         let now = self.clock.now()
         self.identity = try await console.step("certificates") {
             let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
@@ -39,7 +42,8 @@ package struct Cluster: Sendable {
 
     /// Runs the cluster until cancelled; calls `didBecomeReady` once it serves. What ends before that is thrown.
     /// Whatever ends later starts anew, and the others go on meanwhile.
-    package func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
+    /// - Throws: `AuthorityRotated` when the cluster has to be made anew.
+    func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
         try await PodBridge(options: self.options).ensure()
         let (served, serves) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -49,27 +53,21 @@ package struct Cluster: Sendable {
             group.addTask { for await _ in served { return } }
             // That it serves: the control plane itself ends only by an error.
             try await group.next()
-            let last = try await self.readiness.formerReport()
             await self.restore()
             for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
+            if self.options.endpoint != nil { group.addTask { try await self.followSharedKeys() } }
             group.addTask {
-                try await self.console.step("node") { try await self.readiness.wait(after: last) }
-                self.supervisor.didStart()
-                try await didBecomeReady()
+                try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) {
+                    try await self.node.run(didBecomeReady: $0)
+                }
             }
             for try await _ in group {}
         }
     }
 
     /// Store and API server. Whichever ends, both start anew: the server sits on the store directly.
-    private func runControlPlane(didBeginToServe: @Sendable () -> Void) async throws {
-        let member = try await self.console.step("store") { try await self.openStore() }
-        do {
-            try await self.serve(member, didBeginToServe)
-        } catch {
-            await member.shutdown()
-            throw error
-        }
+    private func runControlPlane(didBeginToServe: @escaping @Sendable () -> Void) async throws {
+        try await self.withStore { try await self.serve($0, didBeginToServe) }
     }
 
     private func serve(_ member: StoreMember, _ didBegin: @Sendable () -> Void) async throws {
@@ -82,13 +80,16 @@ package struct Cluster: Sendable {
             try await self.console.step("API server") {
                 try await server.bind()
                 group.addPart("API server") { try await server.run() }
-                group.addPart("store") { try await member.waitForEnd() }
                 group.addTask { _ = try await self.readiness.report() }
                 // That there is an answer: parts end only by an error.
                 try await group.next()
             }
             didBegin()
             group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
+            if let address = self.options.virtualIP {
+                let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
+                group.addTask { try await self.supervise("virtual-ip") { try await holder.run { member.isLeader } } }
+            }
             try await group.next()
         }
     }
@@ -117,6 +118,7 @@ package struct Cluster: Sendable {
         configuration.advertiseAddress = self.options.nodeAddress
         configuration.clock = self.clock
         configuration.runsControlLoops = true
+        configuration.sharesStore = self.options.endpoint != nil
         configuration.componentHealth = { self.supervisor.health }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)

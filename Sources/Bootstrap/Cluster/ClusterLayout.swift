@@ -1,3 +1,4 @@
+internal import Linux
 internal import Runtime
 
 /// The paths of a cluster's files.
@@ -27,6 +28,14 @@ package struct ClusterLayout: Hashable, Sendable {
     var networkList: String { "\(self.networkConfiguration)/10-martlet.conflist" }
     /// A worker's kubeconfig, which names its client certificate.
     var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
+    /// The API servers that a worker knew last.
+    var apiServers: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/api-servers") }
+    /// The other members that a control plane's store knew last, each as its name and its client URL.
+    var otherMembers: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/store-members") }
+    /// The program and the backup that an upgrade can go back to.
+    var beforeUpgrade: String { "\(self.options.dataDirectory)/before-upgrade" }
+    /// True if the machine holds a member of the store.
+    var hasStore: Bool { Files.exists("\(self.store)/identity") }
     /// The CNI plugins' own state: the IP address allocations.
     package var networkState: String { "\(self.options.stateDirectory)/cni" }
     /// The runtime's socket.
@@ -48,7 +57,7 @@ package struct ClusterLayout: Hashable, Sendable {
             address: self.runtimeSocket,
             root: self.options.dataDirectory,
             state: self.options.stateDirectory,
-            cniConfDir: self.networkConfiguration,
+            cniConfDir: self.options.hasExternalNetwork ? "/etc/cni/net.d" : self.networkConfiguration,
             cgroupParent: "/" + self.options.cgroupName,
             registryConfigPath: self.options.registryConfigPath
         )

@@ -1,4 +1,5 @@
 internal import APIServer
+internal import ArgumentParser
 internal import Core
 internal import Identity
 internal import KubernetesAPI
@@ -17,6 +18,8 @@ extension ClusterOptions {
             "--node-ip": self.nodeAddress,
             "--secure-port": "\(self.securePort)",
             "--store-port": "\(self.storePort)",
+            "--store-peer-port": "\(self.storePeerPort)",
+            "--ignore-preflight-errors": self.ignoredChecks.sorted().joined(separator: ","),
             "--kubelet-port": "\(self.kubeletPort)",
             "--dns-port": "\(self.dnsPort)",
             "--pod-cidr": self.podRange.description,
@@ -31,9 +34,41 @@ extension ClusterOptions {
         if let endpoint = self.endpoint {
             flags["--control-plane-endpoint"] = endpoint.description
             flags["--network-backend"] = self.networkBackend.rawValue
+            flags["--control-plane-vip"] = self.virtualIP?.description ?? ""
+            flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")
+            flags["--skip-phases"] = self.skippedPhases.map(\.rawValue).sorted().joined(separator: ",")
         }
         if self.isWorker { flags["--worker"] = "true" }
-        return flags.merging(self.serverFlags) { own, _ in own }
+        if self.hasStore { flags["--has-store"] = "true" }
+        if self.isInKubeadmCluster { flags["--kubeadm-cluster"] = "true" }
+        for more in [self.serverFlags, self.backupSchedule?.flags, self.localNodes?.flags] {
+            flags.merge(more ?? [:]) { own, _ in own }
+        }
+        return flags
+    }
+
+    /// The flags that all nodes of a cluster have in common.
+    static let clusterWideFlags: Set = [
+        "--pod-cidr", "--service-cidr", "--cluster-domain", "--network-backend", "--feature-gates", "--skip-phases",
+    ]
+
+    /// The flags that all control planes have in common, beside `clusterWideFlags`.
+    var controlPlaneFlags: [String: String] {
+        var names = Set(self.serverFlags.keys).union([
+            "--secure-port", "--control-plane-vip", "--apiserver-cert-extra-sans", "--terminated-pod-gc-threshold",
+        ])
+        // Without a load balancer or a virtual IP, each names itself.
+        if self.endpoint != self.ownEndpoint { names.insert("--control-plane-endpoint") }
+        return self.flags.filter { names.contains($0.key) }
+    }
+
+    /// The options to which these flags of `martlet up` lead.
+    init(flags: [String: String]) throws {
+        do {
+            self = try UpCommand.parse(SavedFlags.arguments(flags)).options()
+        } catch {
+            throw BootstrapError(.badOption, UpCommand.message(for: error))
+        }
     }
 
     /// The arguments that start a node whose flags are saved.

@@ -6,9 +6,10 @@ internal import Proxy
 /// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
 package struct ClusterOptions: Hashable, Sendable {
     static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
+    static let defaultDataDirectory = "/var/lib/martlet"
 
     /// The directory for persistent data, which must survive a reboot.
-    package var dataDirectory = "/var/lib/martlet"
+    package var dataDirectory = Self.defaultDataDirectory
     /// The directory for runtime state, which need not survive a reboot: sockets, sandboxes, the log.
     package var stateDirectory = "/run/martlet"
     /// The path to which the admin kubeconfig is written.
@@ -21,8 +22,10 @@ package struct ClusterOptions: Hashable, Sendable {
     package var nodeAddress: String
     /// The API server's port.
     package var securePort = 6443
-    /// The port, at 127.0.0.1, where the store speaks etcd's protocol.
+    /// The port where the store speaks etcd's protocol.
     package var storePort = 2379
+    /// The port at which the store's members reach each other.
+    var storePeerPort = 2380
     /// The kubelet's port.
     package var kubeletPort = 10250
     /// The port where the cluster's DNS server listens; pods reach it through its service.
@@ -60,8 +63,26 @@ package struct ClusterOptions: Hashable, Sendable {
     var isNodeAddressFixed = false
     /// The pod network between nodes.
     var networkBackend = PodRouter.Backend.auto
-    /// A worker's pod CIDR, once the control plane has assigned it.
+    /// The node's pod CIDR, once the control plane has assigned it.
     var assignedPodRange: CIDR?
+    /// The address that the control plane with the store's leader holds, for clients outside the cluster.
+    var virtualIP: IPAddress?
+    /// Further DNS names and IP addresses in the API server's certificate.
+    var extraServerNames: [String] = []
+    /// The phases of kubeadm that are left out.
+    var skippedPhases: Set<InitPhase> = []
+    /// The preflight checks whose failure stops nothing, in lower case.
+    var ignoredChecks: Set<String> = []
+    /// True once the store has been set up: an empty store directory is then an error, never a new cluster.
+    var hasStore = false
+    /// True on a worker whose control plane kubeadm made.
+    var isInKubeadmCluster = false
+    /// The schedule of backups; nil for none.
+    var backupSchedule: BackupSchedule?
+    /// The nodes that run in namespaces of this machine; nil if the machine is a node itself.
+    var localNodes: LocalCluster.Shape?
+    /// True if the API server's socket listens already, handed over by `martlet upgrade`.
+    var inheritsListener = false
 
     /// The usual choices for a node.
     package init(nodeName: String, nodeAddress: String, podRange: CIDR, serviceRange: CIDR) {
@@ -71,7 +92,7 @@ package struct ClusterOptions: Hashable, Sendable {
         self.serviceRange = serviceRange
     }
 
-    /// The node's part of the pods' addresses; the control plane's node has the first /24.
+    /// The node's part of the pods' addresses; the only node of a cluster has the first /24.
     package var nodePodRange: CIDR {
         self.assignedPodRange ?? self.podRange.subnet(at: 0, prefixLength: max(24, self.podRange.prefixLength))
             ?? self.podRange
@@ -116,13 +137,29 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The control group of the cluster's own processes.
     package var systemCgroupName: String { self.cgroupName + "-system" }
 
+    /// The address of this machine's own API server.
+    var ownEndpoint: ControlPlaneEndpoint { ControlPlaneEndpoint(host: self.nodeAddress, port: self.securePort) }
+
+    /// The URL of this machine's store for the other control planes' commands.
+    var storeClientURL: String { "https://\(self.nodeAddress):\(self.storePort)" }
+
+    /// The URL of this machine's store for the other members.
+    var storePeerURL: String { "https://\(self.nodeAddress):\(self.storePeerPort)" }
+
+    /// True if the pod network is left to a CNI provider.
+    var hasExternalNetwork: Bool { self.endpoint != nil && self.networkBackend == .external }
+
+    /// The cluster's address ranges, each with its flag.
+    var ranges: [(flag: String, range: CIDR)] {
+        [("--pod-network-cidr", self.podRange), ("--service-cidr", self.serviceRange)]
+    }
+
     /// Throws unless other machines can reach the node's address.
     func checkIsOnNetwork() throws(BootstrapError) {
         guard self.nodeAddress != self.podGateway else {
             throw BootstrapError(.badOption, "this machine has no address that other nodes could reach")
         }
-        for (flag, range) in [("--pod-network-cidr", self.podRange), ("--service-cidr", self.serviceRange)]
-        where IPAddress(self.nodeAddress).map(range.contains) == true {
+        for (flag, range) in self.ranges where IPAddress(self.nodeAddress).map(range.contains) == true {
             throw BootstrapError(.badOption, "the node's IP \(self.nodeAddress) lies in the cluster's \(flag) \(range)")
         }
     }

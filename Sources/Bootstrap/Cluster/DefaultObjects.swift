@@ -33,6 +33,7 @@ struct DefaultObjects: Sendable {
                 return right
             }
         }
+        guard !self.options.skippedPhases.contains(.dns) else { return }
         let (service, slice) = (self.dnsService, self.dnsSlice)
         let kept = try await Self.keep(service, client, cache: caches?.service) { found in
             // With a selector it has been given other endpoints.

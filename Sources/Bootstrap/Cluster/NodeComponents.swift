@@ -14,27 +14,79 @@ struct NodeComponents: Sendable {
 
     /// Interval at which a node reconciles the things it created itself.
     static let upkeepInterval = Duration.seconds(10)
+    /// Interval at which a node looks in its caches for what other nodes have changed.
+    static let followInterval = Duration.seconds(2)
 
-    let options: ClusterOptions
-    let clock: any WallClock
-    let logger: Logger
+    var options: ClusterOptions
+    let registration: NodeRegistration
+    let supervisor: Supervisor
+    let console: Console
     /// Makes the API client of a component.
     let client: @Sendable (ClusterCertificate) throws -> KubernetesClient
     /// Makes the kubelet, with the certificates of this kind of node.
     let kubelet: @Sendable (inout Kubelet.Configuration, Logger) throws -> Kubelet
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
+    private var clock: any WallClock { self.registration.clock }
+    private var logger: Logger { self.registration.logger }
 
-    var all: [Component] {
-        var all: [Component] = [
-            ("runtime", self.runRuntime), ("kubelet", self.runKubelet), ("proxy", self.runProxy), ("dns", self.runDNS),
-        ]
-        if self.options.endpoint != nil { all.append(("pod-router", self.runPodRouter)) }
+    /// One life of the components, which ends when the node's address or pod CIDR changes. Containers outlive it.
+    func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
+        guard self.options.endpoint != nil else { return try await self.serve(didBecomeReady) }
+        var node = self
+        node.options = try await self.console.step("pod CIDR") { try await self.registration.register() }
+        try await node.stopPodsOfFormerRange()
+        try await node.serve(didBecomeReady)
+    }
+
+    private func serve(_ didBecomeReady: @escaping @Sendable () -> Void) async throws {
+        var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
+        readiness.awaitsNetwork = self.options.hasExternalNetwork
+        let last = try await readiness.formerReport()
+        try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
+            for (name, run) in self.all {
+                group.addTask { try await self.supervisor.run(name, logger: self.logger.of(name), run) }
+            }
+            group.addTask {
+                try await self.console.step("node") { try await readiness.wait(after: last) }
+                didBecomeReady()
+            }
+            group.addPart("network configuration") {
+                while true {
+                    try await self.clock.tick(every: Self.upkeepInterval)
+                    await Cluster.attempt(self.logger) { try self.keepNetworkConfiguration() }
+                }
+            }
+            if self.options.endpoint != nil {
+                group.addPart("registration") { try await self.registration.keep(as: self.options) }
+            }
+            for try await _ in group {}
+        }
+    }
+
+    private var all: [Component] {
+        var all: [Component] = [("runtime", self.runRuntime), ("kubelet", self.runKubelet)]
+        if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
+        if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
+        if self.options.endpoint != nil, !self.options.hasExternalNetwork {
+            all.append(("pod-router", self.runPodRouter))
+        }
         return all
     }
 
+    /// A Node that was deleted and made anew may have another pod CIDR, and another node its old one.
+    private func stopPodsOfFormerRange() async throws {
+        let gateways = try HostLinks().links[self.options.bridgeName]?.addresses.compactMap { IPAddress($0) } ?? []
+        guard gateways.contains(where: { !self.options.nodePodRange.contains($0) }) else { return }
+        try await self.console.step("pods of the former pod CIDR") {
+            try await RuntimeShutdown.run(self.layout.runtimeConfiguration, logger: self.logger)
+            try await PodBridge(options: self.options).remove()
+        }
+    }
+
     /// Writes the configuration that CNI plugins read, where it says something else.
-    func keepNetworkConfiguration() throws {
+    private func keepNetworkConfiguration() throws {
+        guard !self.options.hasExternalNetwork else { return }
         let backend = self.options.endpoint == nil ? nil : self.options.networkBackend
         let network = try NetworkTemplate.bridge(
             name: self.options.tableName,
@@ -97,7 +149,9 @@ struct NodeComponents: Sendable {
             nodePodCIDR: self.options.nodePodRange.description
         )
         configuration.tableName = self.options.tableName
-        if self.options.isWorker { configuration.localSlice = DefaultObjects(options: self.options).dnsSlice }
+        if self.options.endpoint != nil, !self.options.skippedPhases.contains(.dns) {
+            configuration.localSlice = DefaultObjects(options: self.options).dnsSlice
+        }
         try await ServiceProxy(
             configuration: configuration,
             client: try self.client(.proxy),

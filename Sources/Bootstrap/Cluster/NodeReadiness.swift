@@ -9,6 +9,8 @@ struct NodeReadiness: Sendable {
     let name: String
     let client: KubernetesClient
     let clock: any WallClock
+    /// True if the node cannot be ready before somebody installs a pod network: any report then counts.
+    var awaitsNetwork = false
 
     /// The condition as the kubelet last reported it; nil where there is no node yet. Asks until there is an answer:
     /// the server may only have begun, or the machine have slept meanwhile.
@@ -38,7 +40,8 @@ struct NodeReadiness: Sendable {
     func wait(after last: CoreV1.NodeCondition?) async throws {
         while true {
             let report = try await self.report()
-            if report?.status == "True", report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
+            let isReady = report?.status == "True" || (report != nil && self.awaitsNetwork)
+            if isReady, report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
             try await self.clock.sleep(for: Self.pollInterval)
         }
     }

@@ -1,13 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
-internal import Subprocess
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
+internal import Proxy
 
 /// The pods' bridge, made before the first pod: on a machine without a network the gateway of its pods is the node's
 /// address, where the API server and the DNS server are reached. The CNI plugin takes over a bridge that is there.
@@ -52,15 +46,17 @@ struct PodBridge {
     }
 
     private static func ip(_ arguments: String...) async throws {
-        let path = access("/usr/sbin/ip", X_OK) == 0 ? "/usr/sbin/ip" : "/sbin/ip"
-        let result = try await Subprocess.run(
-            .path(FilePath(path)),
-            arguments: Arguments(arguments),
-            output: .discarded,
-            error: .string(limit: 4096)
-        )
-        guard result.terminationStatus.isSuccess else {
-            throw BootstrapError(.process, "ip \(arguments.joined(separator: " ")): \(result.standardError)")
-        }
+        try await Program.required("ip").run(arguments)
     }
+}
+
+extension Program {
+    /// A program that the preflight checks do not look for; throws if it is not installed.
+    static func required(_ name: String) throws -> Program {
+        if let program = Program(name) { return program }
+        throw BootstrapError(.process, "\(name) is not installed (Debian: \(name == "ip" ? "iproute2" : "util-linux"))")
+    }
+
+    /// The path of this program, which stays valid when its file is replaced.
+    static var ownPath: String { "/proc/\(getpid())/exe" }
 }

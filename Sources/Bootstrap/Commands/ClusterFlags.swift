@@ -10,7 +10,7 @@ struct ClusterFlags: ParsableArguments {
     ]
 
     @Option(help: "Directory for persistent data, which must survive a reboot.")
-    var dataDir = "/var/lib/martlet"
+    var dataDir = ClusterOptions.defaultDataDirectory
 
     @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
     var stateDir = "/run/martlet"
@@ -33,8 +33,11 @@ struct ClusterFlags: ParsableArguments {
     @Option(name: [.long, .customLong("apiserver-bind-port")], help: "The API server's port.")
     var securePort = 6443
 
-    @Option(name: [.customLong("store-port"), .customLong("etcd-port")], help: "The store's port at 127.0.0.1.")
+    @Option(name: [.customLong("store-port"), .customLong("etcd-port")], help: "The store's port for clients.")
     var storePort = 2379
+
+    @Option(help: "The store's port for other control planes.")
+    var storePeerPort = 2380
 
     @Option(help: "The kubelet's port.")
     var kubeletPort = 10250
@@ -62,6 +65,9 @@ struct ClusterFlags: ParsableArguments {
 
     @Option(help: ArgumentHelp("How many seconds certificates hold; a year by default.", visibility: .hidden))
     var certificateValiditySeconds = 365 * 86_400
+
+    @Option(help: "Preflight checks to ignore, separated by commas, or `all`.")
+    var ignorePreflightErrors = ""
 
     @OptionGroup var features: FeatureGateFlags
 
@@ -107,11 +113,14 @@ struct ClusterFlags: ParsableArguments {
         for (flag, port) in [
             ("--secure-port", self.securePort), ("--store-port", self.storePort),
             ("--kubelet-port", self.kubeletPort), ("--dns-port", self.dnsPort),
+            ("--store-peer-port", self.storePeerPort),
         ] where !(1...65_535).contains(port) {
             throw BootstrapError(.badOption, "\(flag) \(port) is not a valid port")
         }
         options.securePort = self.securePort
         options.storePort = self.storePort
+        options.storePeerPort = self.storePeerPort
+        options.ignoredChecks = Set(self.ignorePreflightErrors.lowercased().split(separator: ",").map(String.init))
         options.kubeletPort = self.kubeletPort
         options.dnsPort = self.dnsPort
         options.domain = self.clusterDomain

@@ -13,12 +13,21 @@ struct ImageCommand: AsyncParsableCommand {
     /// The flags that locate the image store.
     struct Flags: ParsableArguments {
         @Option(help: "The cluster's data directory.")
-        var dataDir = "/var/lib/martlet"
+        var dataDir = ClusterOptions.defaultDataDirectory
 
-        func store() throws -> ImageStore {
+        /// The node's image store, or that of each local node.
+        func stores() throws -> [ImageStore] {
             try HostRequirements.check()
-            return try ImageStore(directory: "\(self.dataDir)/images")
+            let local = (try? InstalledNode.options(in: self.dataDir)).flatMap(LocalCluster.init)
+            let directories = local?.nodes.map(\.options.dataDirectory) ?? [self.dataDir]
+            return try directories.map { try ImageStore(directory: "\($0)/images") }
         }
+    }
+
+    /// Prints each line once: local nodes mostly have the same images.
+    private static func report(_ lines: [String]) {
+        var seen: Set<String> = []
+        for line in lines where seen.insert(line).inserted { Console().line(line) }
     }
 
     struct Import: AsyncParsableCommand {
@@ -31,10 +40,13 @@ struct ImageCommand: AsyncParsableCommand {
         @Argument(help: "The file or directory.") var path: String
 
         func run() async throws {
-            let images = try await self.flags.store().importImages(from: self.path, name: self.name)
-            for image in images {
-                for name in image.tags.isEmpty ? ["<none>"] : image.tags { Console().line("\(name) \(image.id)") }
+            var lines: [String] = []
+            for store in try self.flags.stores() {
+                for image in try await store.importImages(from: self.path, name: self.name) {
+                    lines += (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0) \(image.id)" }
+                }
             }
+            ImageCommand.report(lines)
         }
     }
 
@@ -48,12 +60,13 @@ struct ImageCommand: AsyncParsableCommand {
         @Argument(help: "The image's name.") var name: String
 
         func run() async throws {
-            let image = try await self.flags.store().pull(
-                self.name,
-                from: RegistryHosts(directory: self.registryConfigPath),
-                logger: self.logging.logger()
-            )
-            Console().line("\(image.tags.first ?? self.name) \(image.id)")
+            var lines: [String] = []
+            for store in try self.flags.stores() {
+                let hosts = RegistryHosts(directory: self.registryConfigPath)
+                let image = try await store.pull(self.name, from: hosts, logger: self.logging.logger())
+                lines.append("\(image.tags.first ?? self.name) \(image.id)")
+            }
+            ImageCommand.report(lines)
         }
     }
 
@@ -63,10 +76,10 @@ struct ImageCommand: AsyncParsableCommand {
         @OptionGroup var flags: Flags
 
         func run() async throws {
-            for image in try self.flags.store().list() {
-                let names = image.tags.isEmpty ? ["<none>"] : image.tags
-                for name in names { Console().line("\(name)\t\(image.id)\t\(image.size)") }
+            let lines = try self.flags.stores().flatMap { try $0.list() }.flatMap { image in
+                (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0)\t\(image.id)\t\(image.size)" }
             }
+            ImageCommand.report(lines)
         }
     }
 
@@ -79,12 +92,10 @@ struct ImageCommand: AsyncParsableCommand {
         @Argument(help: "The image's name, digest or id.") var name: String
 
         func run() async throws {
-            let store = try self.flags.store()
-            guard try store.find(self.name) != nil else {
-                throw BootstrapError(.file, "no image \(self.name)")
-            }
+            let stores = try self.flags.stores().filter { try $0.find(self.name) != nil }
+            guard !stores.isEmpty else { throw BootstrapError(.file, "no image \(self.name)") }
             // Which containers run is known to the runtime alone: without it no layer counts as free.
-            try store.remove(self.name, layersInUse: Set(try store.list().flatMap(\.layers)))
+            for store in stores { try store.remove(self.name, layersInUse: Set(try store.list().flatMap(\.layers))) }
         }
     }
 }

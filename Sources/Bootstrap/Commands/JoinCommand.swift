@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Core
 internal import Identity
-internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -9,79 +8,162 @@ internal import Logging
 internal import Transport
 internal import Wire
 
-/// `martlet join`: makes this machine a worker node. Nothing is written before the cluster is verified, and a join that
-/// was interrupted later can be repeated.
+/// `martlet join`: makes this machine a worker or a further control plane. Nothing is written before the cluster is
+/// verified, and a join that was interrupted later can be repeated.
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "join",
-        abstract: "Join a cluster as a worker node, with the command that `martlet init` printed.",
+        abstract: "Join a cluster, with the command that `martlet init` printed.",
         discussion: """
             The node runs in the background; after a reboot or `martlet stop`, `martlet up` starts it again. Address \
-            ranges, DNS domain and feature gates are the cluster's.
+            ranges, DNS domain and feature gates are the cluster's. A worker can also join a cluster of kubeadm's.
             """
     )
 
-    @Argument(help: "HOST:PORT of the API server.") var endpoint: ControlPlaneEndpoint
-    @Option(help: "Bootstrap token.") var token: String
+    @Argument(help: "HOST:PORT of an API server.") var endpoint: ControlPlaneEndpoint?
+    @Option(help: "Bootstrap token.") var token: String?
     @Option(help: "Hash of the cluster CA's public key, as sha256:HEX; may be repeated.")
-    var discoveryTokenCaCertHash: [String]
+    var discoveryTokenCaCertHash: [String] = []
+    @Flag(help: "Run an API server and a member of the store, too.") var controlPlane = false
+    @Option(help: "With --control-plane: the key of the uploaded certificates.") var certificateKey: String?
     @OptionGroup var cluster: ClusterFlags
+    @OptionGroup var backup: BackupSchedule.Flags
+    @OptionGroup var kubeadm: KubeadmFlags
     @OptionGroup var logging: LoggingFlags
+
+    /// The things that the cluster hands to a machine with a valid token.
+    private struct Invitation: Sendable {
+        var configuration: SharedConfiguration
+        var keys: SharedKeys?
+    }
 
     func run() async throws {
         try HostRequirements.check()
-        let token = try BootstrapToken.parse(self.token)
+        try await (self.kubeadm.arguments(for: .join).map { try Self.parse($0) } ?? self).join()
+    }
+
+    private func join() async throws {
+        let hashes = self.discoveryTokenCaCertHash.flatMap { $0.lowercased().split(separator: ",").map(String.init) }
+        guard let endpoint, let token = try self.token.map(BootstrapToken.parse), !hashes.isEmpty else {
+            throw ValidationError("HOST:PORT, --token and --discovery-token-ca-cert-hash are needed, or --config")
+        }
+        guard self.controlPlane == (self.certificateKey != nil) else {
+            throw ValidationError("--control-plane and --certificate-key go together: see `martlet certs upload`")
+        }
+        let key = try self.certificateKey.map(CertificateKey.parse)
         let (console, logger) = (Console(), self.logging.logger())
         var own = try self.cluster.options()
-        own.nodeAddress = self.cluster.nodeIP ?? self.endpoint.localAddress ?? own.nodeAddress
-        let layout = ClusterLayout(own)
+        own.nodeAddress = self.cluster.nodeIP ?? endpoint.localAddress ?? own.nodeAddress
         let info = try await console.step("discovery") {
-            let hashes = self.discoveryTokenCaCertHash.map { $0.lowercased() }
-            return try await ClusterInfo.discover(at: self.endpoint, token: token, hashes: hashes, logger: logger)
+            try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
         }
-        let formerUser = try Self.formerUser(layout, joining: info)
-        let client = self.endpoint.client(trust: .authorities(pem: info.authorityPEM), token: token)
-        var flags = try await KubernetesClient.with(client, logger: logger) { [own] client in
-            try await Self.checkIsFree(own, isKnown: formerUser == "system:node:\(own.nodeName)", client: client)
-            return own.flags.merging(try await Self.sharedFlags(client)) { _, shared in shared }
+        let isKnown = try self.hasJoinedBefore(own, info)
+        let client = endpoint.client(trust: .authorities(pem: info.authorityPEM), token: token)
+        let invitation = try await KubernetesClient.with(client, logger: logger) { [own] client in
+            try await Self.checkIsFree(own, isKnown: isKnown, client: client)
+            var invitation = Invitation(configuration: try await SharedConfiguration(client))
+            guard let key else { return invitation }
+            guard invitation.configuration.storeURL != nil else {
+                throw BootstrapError(.badOption, "kubeadm made this cluster, whose store is etcd: join it as a worker")
+            }
+            invitation.keys = try await UploadedCertificates.download(sealedWith: key, client)
+            return invitation
         }
-        flags["--worker"] = "true"
-        flags["--control-plane-endpoint"] = self.endpoint.description
-        // Without the flag, the node follows its address when that changes.
-        flags["--node-ip"] = self.cluster.nodeIP
-        let options = try UpCommand.parse(SavedFlags.arguments(flags)).options()
+        let flags = try self.flags(own, joining: endpoint, invitation.configuration)
+        let options = try ClusterOptions(flags: flags)
         try options.checkIsOnNetwork()
-        try await Preflight(options: options).checkAndClaim()
-        // From here on `martlet up` makes no control plane of this machine.
+        let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
+        guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
+            return
+        }
+        // From here on `martlet up` makes no new cluster on this machine.
         try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
-        try await console.step("TLS bootstrap") {
-            try await self.bootstrap(options, authorityPEM: info.authorityPEM, logger: logger)
+        let layout = ClusterLayout(options)
+        if let keys = invitation.keys, let url = invitation.configuration.storeURL {
+            try await console.step("store member") { try await Self.joinStore(at: url, with: keys, options, logger) }
+        } else {
+            try layout.apiServers.write([])
+            try await console.step("TLS bootstrap") {
+                try await WorkerIdentity(options: options, logger: logger)
+                    .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
+            }
         }
         try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
     }
 
-    /// The user of this machine's client certificate from an earlier join. Throws if it is in another cluster, or runs.
-    private static func formerUser(_ layout: ClusterLayout, joining info: ClusterInfo) throws -> String? {
-        let former = try? ClientFlags.connection(layout.kubeletKubeconfig)
-        let known = Set(try PublicKeyPin.all(in: former?.certificateAuthorityPEM ?? info.authorityPEM).map(\.hash))
-        guard !Files.exists("\(layout.store)/identity"),
-            try PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) })
-        else {
+    /// The flags to save: this machine's, and over them the cluster's.
+    private func flags(
+        _ own: ClusterOptions,
+        joining endpoint: ControlPlaneEndpoint,
+        _ shared: SharedConfiguration
+    ) throws -> [String: String] {
+        var flags = own.flags.filter { !ClusterOptions.clusterWideFlags.contains($0.key) }
+        flags.merge(shared.nodeFlags) { _, shared in shared }
+        guard self.controlPlane else {
+            guard try self.backup.schedule() == nil else { throw ValidationError("--backup-dir needs --control-plane") }
+            flags["--worker"] = "true"
+            flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
+            flags["--control-plane-endpoint"] = endpoint.description
+            // Without the flag, the node follows its address when that changes.
+            flags["--node-ip"] = self.cluster.nodeIP
+            return flags
+        }
+        flags.merge(shared.controlPlaneFlags) { _, shared in shared }
+        flags.merge(try self.backup.schedule()?.flags ?? [:]) { _, own in own }
+        flags["--has-store"] = "true"
+        let ownEndpoint = "\(own.nodeAddress):\(flags["--secure-port"] ?? "")"
+        return flags.merging(["--control-plane-endpoint": ownEndpoint]) { shared, _ in shared }
+    }
+
+    private static func joinStore(
+        at url: String,
+        with keys: SharedKeys,
+        _ options: ClusterOptions,
+        _ logger: Logger
+    ) async throws {
+        try keys.write(to: ClusterLayout(options).pki)
+        let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
+        try await withStepTimeout("the store at \(url)") {
+            try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
+        }
+    }
+
+    /// True if this machine has been in this cluster under its name. Throws if it is in another one, or runs.
+    private func hasJoinedBefore(_ own: ClusterOptions, _ info: ClusterInfo) throws -> Bool {
+        let layout = ClusterLayout(own)
+        let former =
+            try KeyFile.read("\(layout.pki)/ca.crt")
+            ?? (try? ClientFlags.connection(layout.kubeletKubeconfig))?.certificateAuthorityPEM
+        let known = Set(try PublicKeyPin.all(in: former ?? info.authorityPEM).map(\.hash))
+        guard try PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) }) else {
             throw BootstrapError(
                 .badOption,
-                "this machine is a control plane, or in another cluster: `martlet reset` deletes that for good"
+                "this machine is in another cluster: `martlet reset` deletes that for good"
             )
         }
-        guard ProcessLock.holder(path: layout.pidFile) == nil else {
-            throw BootstrapError(.badOption, "this node has joined already: to join anew, run `martlet stop` first")
+        guard self.controlPlane || !layout.hasStore else {
+            throw BootstrapError(.badOption, "this machine is a control plane: run `martlet leave` first")
         }
-        return try former?.clientKeyPair.map { try PeerCertificate(pem: $0.certificatePEM).commonName }
+        guard ProcessLock.holder(path: layout.pidFile) == nil else {
+            throw BootstrapError(
+                .badOption,
+                "this node has joined already: `martlet up` says whether it is ready; to join anew, run `martlet stop` first"
+            )
+        }
+        return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
     }
 
     /// Throws if another node has this one's name or address.
     /// - Parameter isKnown: this machine has joined under the name before.
     private static func checkIsFree(_ own: ClusterOptions, isKnown: Bool, client: KubernetesClient) async throws {
-        for node in try await client.list(CoreV1.Node.self).items {
+        let nodes: [CoreV1.Node]
+        do {
+            nodes = try await client.list(CoreV1.Node.self).items
+        } catch let error as StatusError where error.status.code == 403 {
+            // kubeadm lets a token ask for a name only.
+            nodes = [try? await client.get(CoreV1.Node.self, name: own.nodeName)].compactMap(\.self)
+        }
+        for node in nodes {
             let name = node.metadata.name
             let remedy = "if that machine is gone, run `kubectl delete node \(name)`; otherwise choose another with"
             if name == own.nodeName {
@@ -91,33 +173,5 @@ struct JoinCommand: AsyncParsableCommand {
                 throw BootstrapError(.badOption, "node \(name) has the address \(own.nodeAddress): \(remedy) --node-ip")
             }
         }
-    }
-
-    private static func sharedFlags(_ client: KubernetesClient) async throws -> [String: String] {
-        let data = try await client.get(CoreV1.ConfigMap.self, namespace: "kube-system", name: JoinObjects.configName)
-            .data
-        return Dictionary(
-            uniqueKeysWithValues: JoinObjects.sharedFlags.map {
-                ("--\($0)", (data[$0] ?? "").filter { !$0.isWhitespace })
-            }
-        )
-    }
-
-    /// Trades the token for the node's client certificate; the token does not stay on the machine.
-    private func bootstrap(_ options: ClusterOptions, authorityPEM: String, logger: Logger) async throws {
-        let layout = ClusterLayout(options)
-        let (path, fresh) = ("\(layout.pki)/bootstrap-kubelet.conf", "\(layout.kubeletKubeconfig).new")
-        try Files.makeRestricted(layout.pki)
-        try Files.remove(fresh)
-        defer { for path in [path, fresh] { try? Files.remove(path) } }
-        let cluster = Kubeconfig.Cluster(server: self.endpoint.url, certificateAuthorityPEM: authorityPEM)
-        try Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "bootstrap", user: .init(token: self.token))
-            .write(to: path)
-        try await withStepTimeout("the node's certificate (see `kubectl get csr`)") {
-            var files = KubeletCredentials.Options(kubeconfigPath: fresh, certificateDirectory: layout.pki)
-            files.bootstrapKubeconfigPath = path
-            try await KubeletCredentials(files, nodeName: options.nodeName, logger: logger).client.shutdown()
-        }
-        try Kubeconfig(path: fresh).write(to: layout.kubeletKubeconfig)
     }
 }

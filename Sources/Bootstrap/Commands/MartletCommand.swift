@@ -7,8 +7,10 @@ package struct MartletCommand: AsyncParsableCommand {
         abstract: "Kubernetes in one binary.",
         version: ProgramVersion.text,
         subcommands: [
-            UpCommand.self, InitCommand.self, JoinCommand.self, TokenCommand.self, StopCommand.self, ResetCommand.self,
-            ImageCommand.self, APIServerCommand.self, StoreCommand.self,
+            UpCommand.self, InitCommand.self, JoinCommand.self, TokenCommand.self, CertsCommand.self,
+            UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self, NodeCommand.self,
+            StopCommand.self, LeaveCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self,
+            StoreCommand.self,
             SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ServiceProxyCommand.self,
             DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
             VersionCommand.self,

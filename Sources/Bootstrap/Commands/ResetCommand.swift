@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Glibc
 
 /// `martlet reset`: the machine as it was before `martlet up`.
 struct ResetCommand: AsyncParsableCommand {
@@ -15,11 +14,7 @@ struct ResetCommand: AsyncParsableCommand {
     @OptionGroup var cluster: ClusterFlags
     @OptionGroup var logging: LoggingFlags
 
-    @Flag(
-        name: [.customShort("f"), .long, .customShort("y"), .customLong("yes")],
-        help: "Reset without prompting for confirmation."
-    )
-    var force = false
+    @OptionGroup var confirmation: ConfirmationFlag
 
     func run() async throws {
         let options = try self.cluster.options()
@@ -29,8 +24,7 @@ struct ResetCommand: AsyncParsableCommand {
         if !plan.lines.isEmpty {
             console.line("This removes for good:")
             for line in plan.lines { console.line("  \(line)") }
-            guard self.force || isatty(STDIN_FILENO) == 0 || console.confirm("Are you sure you want to proceed?")
-            else { throw BootstrapError(.badOption, "nothing was removed") }
+            try self.confirmation.ask(console, refusal: "nothing was removed")
         }
         try await ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger()).reset()
     }

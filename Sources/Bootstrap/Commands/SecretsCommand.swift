@@ -33,7 +33,10 @@ struct SecretsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let path = ClusterLayout(try self.cluster.options()).encryption
-            for name in try EncryptionKeys.rotate(path) {
+            let installed = try? InstalledNode.options(in: self.cluster.dataDir)
+            // Where there may be other control planes, all must know the key before any uses it.
+            let rotation = try installed.flatMap { $0.endpoint == nil ? nil : try KeyRotation($0) }
+            for name in try await rotation?.rotateEncryptionKey() ?? EncryptionKeys.rotate(path) {
                 Console().line("\(path) has a new primary key \(name); older keys remain for decryption")
             }
         }

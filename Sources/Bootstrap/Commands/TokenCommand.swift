@@ -62,19 +62,12 @@ struct TokenCommand: AsyncParsableCommand {
                 let rows = secrets.items.compactMap(\.bootstrapToken).map { Self.row($0, now: SystemWallClock().now()) }
                 guard !rows.isEmpty else { return [] }
                 let table = [["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"]] + rows
-                let widths = table[0].indices.dropLast().map { column in table.map { $0[column].count + 3 }.max() ?? 0 }
-                return table.map { row in
-                    zip(row, widths + [0]).map { $0 + String(repeating: " ", count: max(0, $1 - $0.count)) }.joined()
-                }
+                return TextColumns(rows: table, gap: 3).lines
             }
         }
 
         private static func row(_ record: BootstrapToken.Record, now: Instant) -> [String] {
-            let ttl = record.expiration.map { end in
-                let rest = max(0, end - now.secondsSinceEpoch)
-                let (size, unit) = [(86_400, "d"), (3600, "h"), (60, "m")].first { $0.0 <= rest } ?? (1, "s")
-                return "\(rest / size)\(unit)"
-            }
+            let ttl = record.expiration.map { TextColumns.age(max(0, $0 - now.secondsSinceEpoch)) }
             let cells: [String] = [
                 record.token.text, ttl ?? "<forever>",
                 record.expiration.map { TimeText.encode(seconds: $0) } ?? "<never>",

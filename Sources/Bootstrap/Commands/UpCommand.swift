@@ -1,6 +1,7 @@
-internal import APIServer
 internal import ArgumentParser
+internal import Linux
 internal import Logging
+internal import Transport
 
 /// `martlet up`: a whole cluster on this machine.
 struct UpCommand: AsyncParsableCommand {
@@ -15,8 +16,9 @@ struct UpCommand: AsyncParsableCommand {
 
     @OptionGroup var cluster: ClusterFlags
     @OptionGroup(visibility: .hidden) var network: MultiNodeFlags
-    @OptionGroup var admission: AdmissionFlags
-    @OptionGroup var audit: AuditFlags
+    @OptionGroup var server: ServerFlags
+    @OptionGroup var backup: BackupSchedule.Flags
+    @OptionGroup var localNodes: LocalCluster.Flags
     @OptionGroup var logging: LoggingFlags
 
     @Flag(help: "Return once the cluster is ready, and leave it running.")
@@ -32,18 +34,23 @@ struct UpCommand: AsyncParsableCommand {
     @Option(help: .hidden)
     var readyDescriptor: Int32?
 
-    /// Saved by `martlet join`.
+    /// The file descriptor of the API server's socket, which `martlet upgrade` has kept listening.
     @Option(help: .hidden)
-    var worker = false
+    var listenerDescriptor: Int32?
+
+    // Saved by `martlet init` and `martlet join`: see `ClusterOptions`.
+    @Option(help: .hidden) var worker = false
+    @Option(help: .hidden) var hasStore = false
+    @Option(help: .hidden) var kubeadmCluster = false
 
     func validate() throws {
-        if self.sample, !self.detach { throw ValidationError("--sample needs --detach") }
+        if self.sample, !self.detach, self.localNodes.nodes == nil { throw ValidationError("--sample needs --detach") }
         if self.sample, self.worker { throw ValidationError("--sample needs the control plane's machine") }
     }
 
     func run() async throws {
         try HostRequirements.check()
-        let saved = try SavedFlags(dataDirectory: self.cluster.options().dataDirectory).arguments()
+        let saved = SavedFlags(dataDirectory: self.cluster.dataDir).arguments
         // Of a flag that is given twice, the last counts.
         try await (saved.isEmpty ? self : Self.parse(saved + CommandLine.arguments.dropFirst(2))).start()
     }
@@ -51,8 +58,12 @@ struct UpCommand: AsyncParsableCommand {
     /// The flags that describe the node as one value, checked.
     func options() throws -> ClusterOptions {
         var options = try self.cluster.options()
-        self.network.apply(to: &options)
-        options.isWorker = self.worker
+        try self.network.apply(to: &options)
+        try self.server.apply(to: &options)
+        options.backupSchedule = try self.backup.schedule()
+        options.localNodes = try self.localNodes.shape()
+        (options.isWorker, options.hasStore) = (self.worker, self.hasStore)
+        options.isInKubeadmCluster = self.kubeadmCluster
         if self.worker {
             options.nodeAddress = self.cluster.nodeIP ?? options.endpoint?.localAddress ?? options.nodeAddress
         }
@@ -60,15 +71,18 @@ struct UpCommand: AsyncParsableCommand {
     }
 
     private func start() async throws {
-        let report = try self.readyDescriptor.map { try ReadyReport.adopt($0) }
+        let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
         var options = try self.options()
         options.forcesNewCluster = self.forceNewCluster
+        if let number = self.listenerDescriptor {
+            let listener = try Descriptor(inherited: number, flag: "--listener-descriptor").duplicate()
+            InheritedListeners.add(descriptor: listener, port: options.securePort)
+            options.inheritsListener = true
+        }
         let console = Console()
+        if let local = LocalCluster(options) { return try await local.start(console: console, withSample: self.sample) }
         let logger = self.logging.logger()
         let layout = ClusterLayout(options)
-        options.admission = try self.admission.options(defaults: .cluster)
-        options.audit = try self.audit.configuration(defaults: .cluster(path: layout.auditLog))
-        options.serverFlags = self.admission.given.merging(self.audit.given) { own, _ in own }
         let holder = ProcessLock.holder(path: layout.pidFile)
         let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
         if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
@@ -86,5 +100,4 @@ struct UpCommand: AsyncParsableCommand {
             try await SampleWorkload(options: options, console: console, logger: logger).run()
         }
     }
-
 }

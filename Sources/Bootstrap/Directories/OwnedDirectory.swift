@@ -93,6 +93,7 @@ extension OwnedDirectory {
             summary: "the cluster's objects, keys, images, volumes and logs",
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
+                "api-servers", "store-members", "before-upgrade", "nodes",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
@@ -111,7 +112,7 @@ extension OwnedDirectory {
             summary: "the runtime state of its pods and its process",
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image",
-                "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci",
+                "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

@@ -69,6 +69,12 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         return try Self.save(try found.renewed(from: Self.epoch, to: max(found.notAfter, end)), path)
     }
 
+    /// A CA with a new key to succeed this one. Its name is another, for verifiers look issuers up by name.
+    func makeSuccessor(now: Instant) throws -> CertificateAuthority {
+        let name = "\(self.commonName)@\(now.secondsSinceEpoch)"
+        return try CertificateAuthority(commonName: name, from: Self.epoch, to: now + Self.validity)
+    }
+
     /// Writes back the files of the authority that is in force where they were lost since the start.
     /// - Returns: what the operator should know: that it ends within a year, or that its files hold another; else nil.
     func tend(_ authority: CertificateAuthority, in directory: String, now: Instant, logger: Logger) throws -> String? {

@@ -62,7 +62,9 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
             profile.dnsNames += ["kubernetes", "kubernetes.default", "kubernetes.default.svc"]
             profile.dnsNames += ["kubernetes.default.svc.\(options.domain)"]
             profile.ipAddresses += [options.apiServiceAddress]
-            if let host = options.endpoint?.host, !(profile.dnsNames + profile.ipAddresses).contains(host) {
+            let hosts = [options.endpoint?.host, options.virtualIP?.description].compactMap(\.self)
+            for host in hosts + options.extraServerNames
+            where !(profile.dnsNames + profile.ipAddresses).contains(host) {
                 if IPAddress(host) == nil { profile.dnsNames.append(host) } else { profile.ipAddresses.append(host) }
             }
         }

@@ -14,6 +14,13 @@ extension ClusterIdentity {
         )
     }
 
+    /// The TLS configuration of a client or a peer of the store.
+    func storeTLS(showing certificate: ClusterCertificate) -> TLSClientConfiguration {
+        var tls = TLSClientConfiguration(trust: .authorities(pem: self.storeAuthority.certificatePEM))
+        tls.certificate = self.certificate(certificate)
+        return tls
+    }
+
     /// Writes the administrator's kubeconfig, unless it says the same already. Contexts and whatever else others have
     /// put into the file stay.
     func writeKubeconfig() throws {

@@ -49,9 +49,15 @@ extension ClusterIdentity {
             }
     }
 
-    /// A certificate that is good: what its files hold, what is in use, or a new one.
-    func pair(_ certificate: ClusterCertificate, inUse: KeyPair?, now: Instant) throws -> KeyPair {
+    /// Issues a certificate anew, however good the one in its files is.
+    func reissue(_ certificate: ClusterCertificate, now: Instant) throws {
         let path = "\(ClusterLayout(self.options).pki)/\(certificate.path)"
+        let pair = try self.authority(certificate.authority).issue(self.profile(certificate, now: now), now: now)
+        try pair.write(certificatePath: "\(path).crt", keyPath: "\(path).key")
+        try self.certificate(certificate).renew(pair)
+    }
+
+    private func profile(_ certificate: ClusterCertificate, now: Instant) -> CertificateProfile {
         let authority = self.authority(certificate.authority)
         var profile = certificate.profile(self.options)
         // A clock that was not set yet says nothing of the time that is left. What is made meanwhile must outlive the
@@ -60,6 +66,14 @@ extension ClusterIdentity {
         profile.validity = isClockSet ? self.options.certificateValidity : authority.notAfter - now
         // Valid for as long as its authority has been, as kubeadm has it: also by a clock that is set back later.
         profile.backdate = now - authority.notBefore
+        return profile
+    }
+
+    /// A certificate that is good: what its files hold, what is in use, or a new one.
+    func pair(_ certificate: ClusterCertificate, inUse: KeyPair?, now: Instant) throws -> KeyPair {
+        let path = "\(ClusterLayout(self.options).pki)/\(certificate.path)"
+        let authority = self.authority(certificate.authority)
+        let profile = self.profile(certificate, now: now)
         // A file without the other, or one that is no text, is as good as none.
         let saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
         let flaw = authority.flaw(of: saved, for: profile, at: now)

@@ -40,7 +40,7 @@ enum EncryptionKeys {
         return names
     }
 
-    private static func secret() -> [UInt8] {
+    static func secret() -> [UInt8] {
         var generator = SystemRandomNumberGenerator()
         return (0..<Self.secretBytes).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
     }

@@ -3,41 +3,26 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Logging
 internal import Wire
 
 /// The objects of a cluster that nodes can join: kubeadm's ConfigMaps and roles, and those for Martlet's workers.
 struct JoinObjects: Sendable {
-    /// The ConfigMap in kube-system with the values of `sharedFlags`.
-    static let configName = "martlet-config"
-    /// The flags that a joining node takes from the control plane.
-    static let sharedFlags = ["pod-cidr", "service-cidr", "cluster-domain", "network-backend", "feature-gates"]
     private static let label = (key: "app.kubernetes.io/managed-by", value: "martlet")
 
     let options: ClusterOptions
     let endpoint: ControlPlaneEndpoint
     let authorityPEM: String
 
-    /// Makes what is missing and corrects what was changed, until cancelled.
-    func run(_ informers: SharedInformers, clock: any WallClock, logger: Logger) async throws {
+    /// The steps that each make what is missing of one kind, and correct what was changed.
+    func keepers(_ informers: SharedInformers) throws -> [@Sendable () async throws -> Void] {
         // cluster-info comes last: a node that can verify it finds all else.
-        let keepers = try [
+        try [
             Self.keeper(of: Self.clusterRoles, informers) { $0.rules = $1.rules },
             Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
             Self.keeper(of: Self.readers.map(\.role), informers) { $0.rules = $1.rules },
             Self.keeper(of: Self.readers.map(\.binding), informers) { $0.subjects = $1.subjects },
             Self.keeper(of: self.configMaps(), informers) { $0.data.merge($1.data) { _, own in own } },
         ]
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("informers") { try await informers.run() }
-            group.addPart("join objects") {
-                while true {
-                    for keep in keepers { await Cluster.attempt(logger, keep) }
-                    try await clock.tick(every: NodeComponents.upkeepInterval)
-                }
-            }
-            try await group.next()
-        }
     }
 
     private static func keeper<T: TypedMessage>(
@@ -71,11 +56,10 @@ struct JoinObjects: Sendable {
     private func configMaps() throws -> [CoreV1.ConfigMap] {
         var kubeconfig = Kubeconfig()
         kubeconfig.clusters[""] = .init(server: self.endpoint.url, certificateAuthorityPEM: self.authorityPEM)
-        let flags = self.options.flags
-        let shared = Dictionary(uniqueKeysWithValues: Self.sharedFlags.map { ($0, flags["--\($0)"] ?? "") })
+        let shared = SharedConfiguration(self.options, authorityPEM: self.authorityPEM).data
         let info = BootstrapSigner.clusterInfo
         return [
-            (Self.metadata(Self.configName, in: "kube-system"), shared),
+            (Self.metadata(SharedConfiguration.key.name, in: "kube-system"), shared),
             (Self.metadata("kubeadm-config", in: "kube-system"), ["ClusterConfiguration": self.clusterConfiguration]),
             (Self.metadata("kubelet-config", in: "kube-system"), ["kubelet": self.kubeletConfiguration]),
             (Self.metadata(info.name, in: info.namespace), ["kubeconfig": try kubeconfig.yaml()]),
@@ -156,19 +140,23 @@ struct JoinObjects: Sendable {
         }
     }
 
-    /// A role to read each of the ConfigMaps, and its binding.
+    /// A role to read each of the ConfigMaps and the uploaded certificates, and its binding.
     private static var readers: [(role: RBACV1.Role, binding: RBACV1.RoleBinding)] {
         let (info, joining) = (BootstrapSigner.clusterInfo, [Self.bootstrappers, Self.nodes])
         let anonymous = [RBACV1.Subject(kind: "User", name: "system:anonymous")]
+        func reading(_ name: String) -> RBACV1.PolicyRule { Self.rule(["get"], on: "configmaps", names: [name]) }
+        let following = Self.rule(["get", "list", "watch"], on: "configmaps", names: [SharedConfiguration.key.name])
+        let uploaded = Self.rule(["get"], on: "secrets", names: [UploadedCertificates.secretName])
         return [
-            (Self.metadata("martlet:nodes-martlet-config", in: "kube-system"), Self.configName, joining),
-            (Self.metadata("kubeadm:nodes-kubeadm-config", in: "kube-system"), "kubeadm-config", joining),
-            (Self.metadata("kubeadm:kubelet-config", in: "kube-system"), "kubelet-config", joining),
-            (Self.metadata("kubeadm:bootstrap-signer-clusterinfo", in: info.namespace), info.name, anonymous),
-        ].map { metadata, configMap, subjects in
+            (Self.metadata("martlet:nodes-martlet-config", in: "kube-system"), following, joining),
+            (Self.metadata("kubeadm:nodes-kubeadm-config", in: "kube-system"), reading("kubeadm-config"), joining),
+            (Self.metadata("kubeadm:kubelet-config", in: "kube-system"), reading("kubelet-config"), joining),
+            (Self.metadata("kubeadm:kubeadm-certs", in: "kube-system"), uploaded, [Self.bootstrappers]),
+            (Self.metadata("kubeadm:bootstrap-signer-clusterinfo", in: info.namespace), reading(info.name), anonymous),
+        ].map { metadata, rule, subjects in
             let role = RBACV1.Role {
                 $0.metadata = metadata
-                $0.rules = [Self.rule(["get"], on: "configmaps", names: [configMap])]
+                $0.rules = [rule]
             }
             let binding = RBACV1.RoleBinding {
                 $0.metadata = metadata

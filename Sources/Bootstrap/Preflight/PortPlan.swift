@@ -16,15 +16,22 @@ struct PortPlan {
 
     init(_ options: ClusterOptions) {
         self.gateway = options.podGateway
-        let controlPlane = [
-            Port(flag: "--secure-port", host: "0.0.0.0", port: options.securePort),
-            Port(flag: "--store-port", host: "127.0.0.1", port: options.storePort),
-        ]
-        let node = [
+        var ports: [Port] = []
+        if !options.inheritsListener {
+            ports.append(Port(flag: "--secure-port", host: "0.0.0.0", port: options.securePort))
+        }
+        if !options.isWorker {
+            let host = options.endpoint == nil ? "127.0.0.1" : "0.0.0.0"
+            ports.append(Port(flag: "--store-port", host: host, port: options.storePort))
+        }
+        if !options.isWorker, options.endpoint != nil {
+            ports.append(Port(flag: "--store-peer-port", host: "0.0.0.0", port: options.storePeerPort))
+        }
+        ports += [
             Port(flag: "--kubelet-port", host: "0.0.0.0", port: options.kubeletPort),
             Port(flag: "--dns-port", host: options.nodeAddress, port: options.dnsPort, transports: [.tcp, .udp]),
         ]
-        self.ports = options.isWorker ? node : controlPlane + node
+        self.ports = ports
     }
 
     /// The problem with each unusable port, and its remedy.

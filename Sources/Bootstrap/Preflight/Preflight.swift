@@ -4,35 +4,86 @@ internal import KubernetesAPI
 internal import Linux
 internal import Proxy
 internal import Runtime
+internal import Transport
 
 /// Looks, before anything starts, at all that a cluster needs of its machine, and names what is missing.
 struct Preflight {
     private static let closingTime = Duration.seconds(1)
 
+    /// A check, by the name that `--ignore-preflight-errors` takes.
+    enum Check: String, CaseIterable {
+        case programs = "FileExisting"
+        case hostname = "Hostname"
+        case kernel = "SystemVerification"
+        case ports = "Port"
+        case diskSpace = "DiskSpace"
+        case leftovers = "Leftovers"
+        case nameResolution = "NameResolution"
+        case clock = "Clock"
+        case versionSkew = "VersionSkew"
+    }
+
     let options: ClusterOptions
+    /// The problems that a command has found itself.
+    var found: [Check: [String]] = [:]
 
     /// Refuses what cannot work before anything is written, and takes the cluster's directories.
     func checkAndClaim() async throws {
         try await self.check()
-        if !self.options.isWorker { try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable() }
         for directory in OwnedDirectory.all(self.options) { try directory.claim(flags: self.options.flags) }
     }
 
     /// Throws one error for all that is missing.
     func check() async throws {
-        let layout = ClusterLayout(self.options)
-        let mounts = try LinuxSystemCalls().mountTable()
-        var problems = layout.runtimeConfiguration.missingPrograms(CgroupLayout(mounts))
-        problems += NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
-        problems += await Self.filterProblems()
-        problems += Self.kernelProblems(mounts)
-        problems += try await self.portProblems()
-        if !self.options.isWorker, let problem = try StoreRoom(path: layout.store).problem() {
-            problems.append(problem)
+        var lines = ""
+        for check in Check.allCases {
+            // kubeadm's names may go on, as in Port-6443.
+            let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
+            guard !ignored.contains("all"), !ignored.contains(check.rawValue.lowercased()[...]) else { continue }
+            let name = self.options.endpoint == nil ? "" : "[\(check.rawValue)] "
+            for problem in try await self.problems(check) + self.found[check, default: []] {
+                lines += "\n  - \(name)\(problem)"
+            }
         }
-        guard !problems.isEmpty else { return }
-        let lines = problems.map { "\n  - \($0)" }.joined()
-        throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
+        guard lines.isEmpty else {
+            throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
+        }
+        if !self.options.isWorker { try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable() }
+    }
+
+    /// The checks of a machine that is about to become a node of several; a later start does without them.
+    mutating func addFirstStartChecks() async throws {
+        if let host = self.options.endpoint?.host, (try? await NameLookups.shared.addresses(of: host)) == nil {
+            self.found[.nameResolution] = ["\(host) does not resolve: add it to DNS or to /etc/hosts"]
+        }
+        guard !self.options.hasExternalNetwork else { return }
+        let own = [self.options.bridgeName, self.options.tunnelName]
+        for (name, link) in try HostLinks().links.sorted(by: { $0.key < $1.key }) where !own.contains(name) {
+            for (flag, range) in self.options.ranges
+            where link.addresses.compactMap({ IPAddress($0) }).contains(where: range.contains) {
+                self.found[.leftovers, default: []].append(
+                    "the link \(name) has an address in \(flag) \(range): if another cluster left it, run "
+                        + "`ip link delete \(name)`; else choose another range"
+                )
+            }
+        }
+    }
+
+    private func problems(_ check: Check) async throws -> [String] {
+        let layout = ClusterLayout(self.options)
+        switch check {
+        case .programs:
+            let cgroups = CgroupLayout(try LinuxSystemCalls().mountTable())
+            return layout.runtimeConfiguration.missingPrograms(cgroups)
+        case .hostname:
+            return NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
+        case .kernel: return await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+        // Local nodes have ports of their own.
+        case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
+        case .diskSpace:
+            return self.options.isWorker ? [] : [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
+        case .leftovers, .nameResolution, .clock, .versionSkew: return []
+        }
     }
 
     private static func filterProblems() async -> [String] {

@@ -5,12 +5,20 @@ internal import Linux
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.
 struct BackgroundProcess {
-    /// Timeout for a cluster to become ready.
-    private static let startTime = Duration.seconds(120)
+    /// The number that a listening socket has in the new process.
+    private static let listenerDescriptor: Int32 = 4
     private static let pollInterval = Duration.milliseconds(20)
 
     let layout: ClusterLayout
     let console: Console
+    /// Another program to start than this one.
+    var program: String?
+    /// The API server's socket, for the new process to take over.
+    var listener: Descriptor?
+    /// Timeout for the cluster to become ready.
+    var timeout = Duration.seconds(120)
+    /// True if a process that is not ready by then is killed; else it goes on trying.
+    var killsOnTimeout = false
 
     /// - Parameter arguments: those of `martlet up`, without the program's name.
     func start(_ arguments: [String]) async throws {
@@ -19,7 +27,7 @@ struct BackgroundProcess {
         try reading.setNonblocking(true)
         let child = try self.spawn(arguments, report: writing)
         let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.startTime
+        let deadline = clock.steady() + self.timeout
         while !ReadyReport.hasArrived(in: reading) {
             for line in follower.newLines() { self.console.line(line) }
             var status: Int32 = 0
@@ -28,9 +36,14 @@ struct BackgroundProcess {
                 throw BootstrapError(.process, "the cluster exited during startup; its log is \(self.layout.logFile)")
             }
             guard clock.steady() < deadline else {
+                if self.killsOnTimeout {
+                    kill(child, SIGKILL)
+                    waitpid(child, &status, 0)
+                    throw BootstrapError(.notReady, "it was not ready after \(self.timeout)")
+                }
                 throw BootstrapError(
                     .notReady,
-                    "the cluster is not ready after \(Self.startTime); process \(child) still tries, "
+                    "the cluster is not ready after \(self.timeout); process \(child) still tries, "
                         + "and its log is \(self.layout.logFile)"
                 )
             }
@@ -41,8 +54,11 @@ struct BackgroundProcess {
 
     /// Starts the process with the pipe to report through.
     private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
-        let arguments =
-            Array(CommandLine.arguments.prefix(1)) + arguments + ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+        var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
+        arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+        // Above the numbers that the new process is given, so that no dup2 closes it before its turn.
+        let listener = self.listener.map { fcntl($0.number, F_DUPFD_CLOEXEC, Self.listenerDescriptor + 1) }
+        defer { if let listener { close(listener) } }
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
@@ -56,6 +72,10 @@ struct BackgroundProcess {
         )
         posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)
         posix_spawn_file_actions_adddup2(&actions, report.number, ReadyReport.descriptor)
+        if let listener {
+            posix_spawn_file_actions_adddup2(&actions, listener, Self.listenerDescriptor)
+            arguments += ["--listener-descriptor", "\(Self.listenerDescriptor)"]
+        }
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
@@ -65,7 +85,7 @@ struct BackgroundProcess {
         defer { for pointer in pointers { free(pointer) } }
         pointers.append(nil)
         var child: pid_t = 0
-        let result = posix_spawn(&child, "/proc/self/exe", &actions, &attributes, pointers, environ)
+        let result = posix_spawn(&child, self.program ?? "/proc/self/exe", &actions, &attributes, pointers, environ)
         guard result == 0 else {
             throw BootstrapError(.process, "start a process: \(String(cString: strerror(result)))")
         }

@@ -22,10 +22,6 @@ struct ForegroundCluster {
         self.console.line(
             "Starting a \(isWorker ? "worker" : "cluster") on \(self.options.nodeName) (\(self.options.nodeAddress))"
         )
-        let run: @Sendable (@escaping @Sendable () async throws -> Void) async throws -> Void =
-            isWorker
-            ? WorkerNode(options: self.options, console: self.console, logger: self.logger).run
-            : try await Cluster(self.options, console: self.console, logger: self.logger).run
         let next =
             isWorker
             ? "`kubectl get nodes` on the control plane shows this node"
@@ -36,7 +32,7 @@ struct ForegroundCluster {
                     try await LogRotation(path: layout.logFile).run(clock: CoalescingClock.system)
                 }
                 group.addPart("cluster") {
-                    try await run {
+                    try await self.runNode {
                         self.console.line("Ready after \(self.console.elapsed): \(next)")
                         if let report = self.report { ReadyReport.send(to: report) }
                     }
@@ -46,6 +42,24 @@ struct ForegroundCluster {
         }
         self.console.line("Stopped. Containers go on running; `martlet stop --all` stops them.")
         withExtendedLifetime(lock) {}
+    }
+
+    private func runNode(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
+        if self.options.isWorker {
+            let worker = WorkerNode(options: self.options, console: self.console, logger: self.logger)
+            return try await worker.run(didBecomeReady: didBecomeReady)
+        }
+        var options = self.options
+        let supervisor = Supervisor()
+        while true {
+            do {
+                return try await Cluster(options, supervisor: supervisor, console: self.console, logger: self.logger)
+                    .run(didBecomeReady: didBecomeReady)
+            } catch is AuthorityRotated {
+                self.logger.notice("restarting with the rotated CA")
+                options.forcesNewCluster = false
+            }
+        }
     }
 }
 

@@ -1,8 +1,12 @@
+internal import Core
 internal import Glibc
 
 /// A file that one process holds locked as long as it lives; it says who holds it. The kernel releases it, however the
 /// process ends, so that a stale file never stops a start. Whoever can open the file can lock it: only its owner may.
 package struct ProcessLock: ~Copyable {
+    /// The grace period for a holder to exit on its own.
+    private static let endTime = Duration.seconds(10)
+
     private let descriptor: CInt
 
     /// Takes the lock; nil when another process holds it.
@@ -27,6 +31,18 @@ package struct ProcessLock: ~Copyable {
 
     deinit {
         close(self.descriptor)
+    }
+
+    /// Ends the lock holder, if there is one, and returns once it has let go.
+    static func endHolder(path: String) async throws {
+        guard let process = Self.holder(path: path) else { return }
+        kill(process, SIGTERM)
+        let clock = SystemWallClock()
+        let deadline = clock.steady() + Self.endTime
+        while Self.holder(path: path) != nil {
+            if clock.steady() > deadline { kill(process, SIGKILL) }
+            try await clock.sleep(for: .milliseconds(20))
+        }
     }
 
     /// The PID of the lock holder; nil when there is none.

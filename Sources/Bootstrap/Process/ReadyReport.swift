@@ -8,14 +8,6 @@ enum ReadyReport {
     static let descriptor: Int32 = 3
     private static let word = Array("ready\n".utf8)
 
-    /// Takes over the end that was handed on, so that no program started from here gets it, too.
-    static func adopt(_ number: Int32) throws -> Descriptor {
-        guard fcntl(number, F_SETFD, FD_CLOEXEC) == 0 else {
-            throw BootstrapError(.badOption, "--ready-descriptor \(number) is not open")
-        }
-        return Descriptor(takingOwnership: number)
-    }
-
     /// Says that the cluster is ready. Whoever waited may be gone.
     static func send(to pipe: Descriptor) { try? pipe.writeAll(Self.word) }
 
@@ -24,5 +16,15 @@ enum ReadyReport {
         withUnsafeTemporaryAllocation(byteCount: Self.word.count, alignment: 1) { buffer in
             ((try? pipe.read(into: buffer)) ?? 0) > 0
         }
+    }
+}
+
+extension Descriptor {
+    /// Takes over a file descriptor that was handed on, so that no program started from here gets it, too.
+    convenience init(inherited number: Int32, flag: String) throws {
+        guard fcntl(number, F_SETFD, FD_CLOEXEC) == 0 else {
+            throw BootstrapError(.badOption, "\(flag) \(number) is not open")
+        }
+        self.init(takingOwnership: number)
     }
 }

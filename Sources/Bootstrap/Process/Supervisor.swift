@@ -43,6 +43,26 @@ final class Supervisor: Sendable {
         }
     }
 
+    /// Runs a node's lives until cancelled. The start is over, and `didBecomeReady` called, when the first says that it
+    /// is ready.
+    func runNode(
+        logger: Logger,
+        didBecomeReady: @escaping @Sendable () async throws -> Void,
+        life: @escaping @Sendable (_ ready: @escaping @Sendable () -> Void) async throws -> Void
+    ) async throws {
+        let (readiness, ready) = AsyncStream.makeStream(of: Void.self)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.run("node", logger: logger) { try await life { ready.finish() } } }
+            group.addTask {
+                for await _ in readiness {}
+                try Task.checkCancellation()
+                self.didStart()
+                try await didBecomeReady()
+            }
+            for try await _ in group {}
+        }
+    }
+
     /// Every component, by name, with why it is not well.
     var health: [(name: String, failure: String?)] {
         self.state.withLock { state in

@@ -8,9 +8,6 @@ internal import Runtime
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
 struct ClusterTeardown {
-    /// The grace period for the process to exit on its own.
-    private static let endTime = Duration.seconds(10)
-
     let options: ClusterOptions
     let plan: ResetPlan
     let console: Console
@@ -19,8 +16,8 @@ struct ClusterTeardown {
     /// `martlet stop`: the data stay.
     func stop(includingPods: Bool) async throws {
         let layout = ClusterLayout(self.options)
-        try await self.console.step("process") { try await self.endProcess(layout) }
-        guard includingPods else {
+        try await self.endProcesses(layout)
+        guard includingPods || self.localCluster != nil else {
             return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
         }
         let lock = Self.lock(layout)
@@ -35,7 +32,8 @@ struct ClusterTeardown {
     /// `martlet reset`: nothing stays.
     func reset() async throws {
         let layout = ClusterLayout(self.options)
-        try await self.console.step("process") { try await self.endProcess(layout) }
+        await self.leaveStore()
+        try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
             try await RuntimeReset.run(layout.runtimeConfiguration, keepsFiles: true, logger: self.logger)
@@ -74,14 +72,30 @@ struct ClusterTeardown {
         }
     }
 
-    private func endProcess(_ layout: ClusterLayout) async throws {
-        guard let process = ProcessLock.holder(path: layout.pidFile) else { return }
-        kill(process, SIGTERM)
-        let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.endTime
-        while ProcessLock.holder(path: layout.pidFile) != nil {
-            if clock.steady() > deadline { kill(process, SIGKILL) }
-            try await clock.sleep(for: .milliseconds(20))
+    private func endProcesses(_ layout: ClusterLayout) async throws {
+        try await self.console.step("process") { try await ProcessLock.endHolder(path: layout.pidFile) }
+        guard let cluster = self.localCluster else { return }
+        try await self.console.step("nodes") { try await cluster.stop() }
+    }
+
+    /// The options of the last start, if they can still be read.
+    private var installed: ClusterOptions? { self.plan.parts.first.flatMap { try? .init(flags: $0.marker.flags) } }
+
+    private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
+
+    /// As `kubeadm reset` does: a member that is gone would count against the quorum of the others.
+    private func leaveStore() async {
+        guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
+            !membership.others.isEmpty
+        else { return }
+        do {
+            try await membership.leave()
+            self.console.line("This control plane was removed from the store's members.")
+        } catch {
+            self.console.line(
+                "This control plane is still a member of the store (\(error)). If the cluster goes on, run "
+                    + "`kubectl delete node \(options.nodeName)` there."
+            )
         }
     }
 

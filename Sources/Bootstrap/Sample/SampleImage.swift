@@ -1,14 +1,8 @@
 internal import KubernetesAPI
 internal import Linux
+internal import Proxy
 internal import Runtime
-internal import Subprocess
 internal import Wire
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
 
 /// The sample's image, made from the machine's own static busybox: no network is needed.
 struct SampleImage {
@@ -57,8 +51,7 @@ struct SampleImage {
         if !payload.isEmpty { try Files.write(payload, to: "\(root)/payload") }
         let layer = "\(directory)/layer.tar"
         // The same bytes whenever and by whomever it is made.
-        try await Self.run(
-            "/bin/tar",
+        try await Program(path: "/bin/tar").run(
             ["--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", layer, "."]
         )
         let words = (["/bin/busybox"] + command).map { "\"\($0)\"" }.joined(separator: ",")
@@ -138,17 +131,4 @@ struct SampleImage {
     #else
         private static let architecture = "amd64"
     #endif
-
-    /// Runs a program to its end.
-    static func run(_ program: String, _ arguments: [String]) async throws {
-        let result = try await Subprocess.run(
-            .path(FilePath(program)),
-            arguments: Arguments(arguments),
-            output: .discarded,
-            error: .string(limit: 4096)
-        )
-        guard result.terminationStatus.isSuccess else {
-            throw BootstrapError(.process, "\(program): \(result.terminationStatus): \(result.standardError)")
-        }
-    }
 }

@@ -38,6 +38,8 @@ int martlet_next_signal(int descriptor);
 
 int martlet_pidfd_open(int pid);
 int martlet_pidfd_send_signal(int descriptor, int signal);
+/* pidfd_getfd(2): a duplicate of another process's file descriptor `number`, closed on exec. */
+int martlet_pidfd_getfd(int descriptor, int number);
 
 /* Nanoseconds of CLOCK_REALTIME since the epoch. */
 int64_t martlet_wall_clock(void);

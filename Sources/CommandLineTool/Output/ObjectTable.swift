@@ -48,7 +48,7 @@ struct ObjectTable: Hashable, Sendable {
     }
 
     private static func age(_ metadata: JSONValue, _ now: Instant) -> JSONValue {
-        guard let made = metadata["creationTimestamp"]?.string.flatMap(TimeText.decode) else { return "<unknown>" }
+        guard let made = metadata["creationTimestamp"]?.string.flatMap(TimeText.decode(_:)) else { return "<unknown>" }
         return .string(HumanDuration.text(.seconds(now.secondsSinceEpoch - made.seconds)))
     }
 }

@@ -15,10 +15,12 @@ package struct PodRouter: Sendable {
         case routes
         /// VXLAN only, for networks that drop packets with foreign addresses.
         case vxlan
+        /// None of Martlet's: the pod network is left to a CNI provider such as flannel, Calico or Cilium.
+        case external = "none"
 
         /// The MTU for the pods of the node with this address; nil when no link has the address.
         package func podMTU(nodeAddress: String) throws -> Int? {
-            let link = try HostLinks().links.values.first { $0.addresses.contains(nodeAddress) }
+            let link = try HostLinks().link(withAddress: nodeAddress)
             // Outer IPv4, UDP and VXLAN headers, and the inner Ethernet header (RFC 7348 §5).
             return link.map { $0.mtu - (self == .routes ? 0 : 50) }
         }

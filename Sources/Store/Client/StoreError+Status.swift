@@ -28,6 +28,7 @@ extension StoreError {
         case EtcdText.tooManyOperations: .tooManyOperations
         case EtcdText.tooManyRequests: .tooManyRequests
         case EtcdText.noSpace: .noSpace
+        case EtcdText.tooManyLearners: .tooManyLearners
         default: Self.code(status.code)
         }
     }

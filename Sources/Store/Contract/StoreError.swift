@@ -87,6 +87,9 @@ package struct StoreError: Error, Sendable {
 }
 
 extension StoreError: CustomStringConvertible {
+    /// True if the member has stopped because its cluster removed it.
+    package var isOfRemovedMember: Bool { self.message == EtcdText.memberRemoved }
+
     package var description: String {
         let cause = self.cause.map { String(describing: $0) } ?? ""
         let reason = cause.isEmpty || cause.hasPrefix(self.message) ? "" : ": \(cause)"

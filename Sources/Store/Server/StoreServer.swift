@@ -72,23 +72,27 @@ package final class StoreServer: Sendable {
     /// The largest message of a peer: what one entry may be, and a batch of smaller ones.
     private static let peerMessageBytesMax = 256 << 20
 
-    private static func makePeerServer(
-        _ configuration: Configuration,
-        member: StoreMember,
-        logger: Logger
-    ) throws -> HTTPServer {
+    /// Serves a member's peers and keeps its connections to them, until the task is cancelled.
+    package static func servePeers(_ configuration: Configuration, member: StoreMember, logger: Logger) async throws {
         let router = GRPCRouter(messageBytesMax: Self.peerMessageBytesMax)
         PeerService(member: member, logger: logger).register(on: router)
         var limits = HTTPLimits()
         // Streams of messages do not end by themselves: there is nothing to wait for.
         limits.drainTimeout = .milliseconds(100)
-        return try HTTPServer(
+        let server = try HTTPServer(
             addresses: configuration.listenToPeers,
             tls: configuration.peerTLS,
             limits: limits,
             logger: logger,
             handler: router
         )
+        let addresses = try await server.bind()
+        logger.info("serving peer traffic", metadata: ["store.addresses": "\(addresses)"])
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("peer server") { try await server.run() }
+            group.addPart("peer transport") { await member.runPeers() }
+            try await group.next()
+        }
     }
 
     /// Opens a member in its directory, serves it until the task is cancelled and closes it.
@@ -101,11 +105,7 @@ package final class StoreServer: Sendable {
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 if !configuration.listenToPeers.isEmpty {
-                    let peers = try Self.makePeerServer(configuration, member: member, logger: logger)
-                    let addresses = try await peers.bind()
-                    logger.info("serving peer traffic", metadata: ["store.addresses": "\(addresses)"])
-                    group.addPart("peer server") { try await peers.run() }
-                    group.addPart("peer transport") { await member.runPeers() }
+                    group.addPart("peers") { try await Self.servePeers(configuration, member: member, logger: logger) }
                 }
                 group.addPart("client server") { try await Self.serve(configuration, member: member, logger: logger) }
                 group.addPart("member") { try await member.waitForEnd() }

@@ -36,7 +36,7 @@ final class EtcdLoad {
     }
 
     /// Loads all of it as what the log led to up to the entry `applied`.
-    func run(applied: (index: LogIndex, term: Term)) throws {
+    func run(applied: (index: LogIndex, term: Term), revisionBump: Int64 = 0) throws {
         let walk = BoltWalk(self.database.file)
         try walk.visitBuckets { name, bucket in
             switch name {
@@ -54,8 +54,11 @@ final class EtcdLoad {
             let (isEnabled, revision) = (self.summary.hasAuthentication, max(1, self.summary.authRevision))
             try self.change.setAuthRecord(.settings(isEnabled: isEnabled, revision: revision))
         }
+        let (bumped, overflows) = self.revision.addingReportingOverflow(revisionBump)
+        guard !overflows else { throw self.damage("revision \(self.revision) is too large to be bumped") }
+        self.revision = bumped
         self.change.setCurrentRevision(self.revision)
-        self.change.setCompactRevision(self.summary.compactRevision)
+        self.change.setCompactRevision(revisionBump > 0 ? self.revision : self.summary.compactRevision)
         // What etcd had not yet removed is removed here once the member runs.
         self.change.setSweptRevision(self.summary.finishedCompaction)
         self.change.setApplied(index: applied.index, term: applied.term)

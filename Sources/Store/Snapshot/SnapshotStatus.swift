@@ -12,9 +12,9 @@ package struct SnapshotStatus: Hashable, Sendable {
     /// The database size in bytes, without the trailing hash.
     package var totalBytes = 0
 
-    /// Examines a file; the hash behind it, if there is one, is not looked at, as in etcd.
-    package init(path: String) throws {
-        let database = try EtcdDatabase(path: path, skipsHashCheck: true)
+    /// Examines a file. By default the hash behind it, if there is one, is not looked at, as in etcd.
+    package init(path: String, checksHash: Bool = false) throws {
+        let database = try EtcdDatabase(path: path, skipsHashCheck: !checksHash)
         self.totalBytes = database.file.size
         do {
             try self.examine(BoltWalk(database.file))

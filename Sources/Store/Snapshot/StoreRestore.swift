@@ -24,6 +24,9 @@ package struct StoreRestore: Sendable {
     package var skipsHashCheck = false
     /// True to drop users and roles and leave authentication disabled.
     package var dropsAuthentication = false
+    /// A number to add to the snapshot's revision, up to which all is then marked as compacted (etcdutl's
+    /// `--bump-revision` with `--mark-compacted`): clients that have seen later revisions read anew.
+    package var revisionBump: Int64 = 0
     /// The identity of the restored member.
     package var identity = RestoredIdentity()
 
@@ -136,14 +139,14 @@ package struct StoreRestore: Sendable {
     ) throws -> Summary {
         let state = try StateFile(disk: PosixDisk(path: "\(directory)/state"))
         let load = try EtcdLoad(database, summary, into: state, dropsAuthentication: self.dropsAuthentication)
-        try load.run(applied: Self.base)
+        try load.run(applied: Self.base, revisionBump: self.revisionBump)
         let change = try state.change()
         try findings.note(in: change)
         try change.commit()
         try state.makeCheckpoint().persist()
         return Summary(
             revision: load.revision,
-            compactRevision: summary.compactRevision,
+            compactRevision: self.revisionBump > 0 ? load.revision : summary.compactRevision,
             records: load.records,
             leases: load.leases
         )

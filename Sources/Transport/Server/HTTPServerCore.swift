@@ -79,11 +79,10 @@ final class HTTPServerCore: Sendable {
             }
         switch address {
         case .tcp(let host, let port):
-            return
-                try await bootstrap
-                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            let tcp = bootstrap.serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
                 .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
-                .bind(host: host, port: port).get()
+            let inherited = InheritedListeners.take(port: port).map { tcp.withBoundSocket($0) }
+            return try await (inherited ?? tcp.bind(host: host, port: port)).get()
         case .unix(let path):
             return
                 try await bootstrap

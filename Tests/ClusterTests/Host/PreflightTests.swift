@@ -72,12 +72,14 @@ struct PreflightTests {
         let others: Set = [
             // A flag with one value, and what is the start's or the process's own.
             "--audit-log-format", "--detach", "--sample", "--force-new-cluster", "--ready-descriptor",
-            "--verbose", "--version", "--help",
+            "--listener-descriptor", "--verbose", "--version", "--help",
         ]
         var options = try Self.options()
         options.serverFlags = try AdmissionFlags.parse([]).given.merging(AuditFlags.parse([]).given) { own, _ in own }
         options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
-        options.isWorker = true
+        (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
+        options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
+        options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, network: options.podRange)
         #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }
 }

@@ -20,10 +20,13 @@ package enum EncryptionFile {
     }
 
     /// The configuration with a new first key in each first provider that has keys; the older keys still read.
-    /// - Parameter makeSecret: 32 random bytes at each call.
+    /// - Parameters:
+    ///   - isPrimary: false puts the key last, where it only decrypts.
+    ///   - makeSecret: 32 random bytes at each call.
     /// - Returns: the file and the names of the keys; throws `EncryptionError` when there is nothing to rotate.
     package static func rotated(
         _ yaml: String,
+        isPrimary: Bool = true,
         makeSecret: () -> [UInt8]
     ) throws -> (yaml: String, keyNames: [String]) {
         _ = try EncryptionConfiguration(yaml: yaml)
@@ -35,7 +38,7 @@ package enum EncryptionFile {
             else { return rule }
             let key = Self.key(makeSecret())
             names.append(key["name"]?.string ?? "")
-            let settings: JSONValue = ["keys": .array([key] + keys)]
+            let settings: JSONValue = ["keys": .array(isPrimary ? [key] + keys : keys + [key])]
             let provider = JSONValue.object(JSONObject([(first.key, settings)]))
             return Self.replace("providers", of: rule, by: .array([provider] + providers.dropFirst()))
         }

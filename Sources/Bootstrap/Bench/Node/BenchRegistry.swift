@@ -1,4 +1,5 @@
 internal import Linux
+internal import Proxy
 
 /// Debian's registry on loopback, in a directory of the benchmark.
 final class BenchRegistry {
@@ -24,9 +25,9 @@ final class BenchRegistry {
         let deadline = ContinuousClock.now + .seconds(10)
         while true {
             do {
-                try await SampleImage.run(
-                    "/usr/bin/skopeo",
-                    ["copy", "-q", "--dest-tls-verify=false", "oci:\(layout)", "docker://\(name)"]
+                try await Program(path: "/usr/bin/skopeo").run([
+                    "copy", "-q", "--dest-tls-verify=false", "oci:\(layout)", "docker://\(name)",
+                ]
                 )
                 return name
             } catch  where ContinuousClock.now < deadline {

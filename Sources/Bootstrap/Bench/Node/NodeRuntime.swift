@@ -1,5 +1,6 @@
 internal import Linux
 internal import Logging
+internal import Proxy
 internal import RPC
 internal import Runtime
 internal import Transport
@@ -102,10 +103,10 @@ final class NodeRuntime {
             _ = try await ImageStore(directory: self.directory + "/root/images").importImages(from: layout)
         case .containerd:
             let archive = layout + ".tar"
-            try await SampleImage.run("/bin/tar", ["-C", layout, "-cf", archive, "."])
-            try await SampleImage.run(
-                "/usr/bin/ctr",
-                ["-a", self.directory + "/cri.sock", "-n", "k8s.io", "images", "import", archive]
+            try await Proxy.Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
+            try await Proxy.Program(path: "/usr/bin/ctr").run([
+                "-a", self.directory + "/cri.sock", "-n", "k8s.io", "images", "import", archive,
+            ]
             )
         }
     }
@@ -145,6 +146,6 @@ final class NodeRuntime {
                 try? LinuxSystemCalls().removeCgroup(group)
             }
         }
-        try? await SampleImage.run("/sbin/ip", ["link", "delete", Self.bridge(self.program)])
+        try? await Proxy.Program(path: "/sbin/ip").run(["link", "delete", Self.bridge(self.program)])
     }
 }

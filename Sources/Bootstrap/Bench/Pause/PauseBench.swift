@@ -37,7 +37,7 @@ struct PauseBench {
         console.line("Every Service answers as before; no pod was restarted, evicted or replaced.")
     }
 
-    private func measure(_ cluster: BenchCluster, _ console: Console) async throws -> (BenchTable, [String]) {
+    private func measure(_ cluster: BenchCluster, _ console: Console) async throws -> (TextColumns, [String]) {
         _ = try await console.step("cluster") { try await cluster.start() }
         let sample = SampleWorkload(
             options: try cluster.options(),
@@ -49,7 +49,7 @@ struct PauseBench {
         let client = try cluster.makeClient()
         let observer = ClusterObserver(cluster: cluster, client: client)
         let before = try await observer.look()
-        var table = BenchTable(rows: [["", "Services as before", "pods as before", "restarts", "all as before after"]])
+        var table = TextColumns(rows: [["", "Services as before", "pods as before", "restarts", "all as before after"]])
         var changes: [String] = []
         for (name, phase) in self.phases(cluster, client) {
             try await console.step(name, phase)

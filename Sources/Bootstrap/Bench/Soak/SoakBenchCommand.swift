@@ -45,7 +45,7 @@ struct SoakBenchCommand: AsyncParsableCommand {
         let rows = signs.rows.enumerated().map { index, row in
             [row.name, row.value] + (self.beside == nil ? [] : [other?.rows[index].value ?? "failed"])
         }
-        let table = BenchTable(rows: [["", "this build"] + (self.beside.map { [$0] } ?? [])] + rows)
+        let table = TextColumns(rows: [["", "this build"] + (self.beside.map { [$0] } ?? [])] + rows)
         for line in table.lines { console.line(line) }
         guard failures.isEmpty else { throw BenchError(message: failures.joined(separator: "; ")) }
         console.line("All held.")

@@ -1,0 +1,99 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Wire
+
+/// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
+/// keys it uses.
+struct NodeRegistration: Sendable {
+    /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
+    static let leavingAnnotation = "martlet.io/leaving"
+    private static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
+
+    let options: ClusterOptions
+    let client: KubernetesClient
+    let logger: Logger
+    let clock: any WallClock = CoalescingClock.system
+    /// The annotations that the Node should have now.
+    let annotations: @Sendable () -> [String: String]
+
+    /// Makes the Node if there is none; waits for the control plane as long as it takes.
+    /// - Returns: the options with the node's pod CIDR and its present address.
+    func register() async throws -> ClusterOptions {
+        var options = self.options
+        var pause = Duration.milliseconds(10)
+        // A CNI provider may have an address management of its own.
+        let needsRange = !options.hasExternalNetwork || !options.skippedPhases.contains(.proxy)
+        while true {
+            var reason = "the Node has no pod CIDR; is \(options.podRange) used up?"
+            do {
+                let node = try await self.node()
+                try await self.mark(node)
+                options.assignedPodRange = CIDR(ipv4Network: node.spec.podCIDR)
+                options.nodeAddress = self.detectedAddress ?? options.nodeAddress
+                if options.assignedPodRange != nil || !needsRange { return options }
+            } catch {
+                reason = "\(error)"
+            }
+            if pause > .seconds(1) { self.logger.warning("waiting to register", metadata: [LogKey.error: "\(reason)"]) }
+            try await self.clock.sleep(for: pause)
+            pause = min(pause * 3 / 2, .seconds(5))
+        }
+    }
+
+    /// Keeps the label and the annotations; throws once the node's address or pod CIDR is no longer as registered.
+    func keep(as registered: ClusterOptions) async throws {
+        let informers = SharedInformers(self.client, logger: self.logger)
+        let key = ObjectKey(name: registered.nodeName)
+        let nodes = try informers.informer(CoreV1.Node.self, named: key)
+        try await informers.run(passingEvery: NodeComponents.followInterval) {
+            if let address = self.detectedAddress, address != registered.nodeAddress {
+                throw BootstrapError(.notReady, "the node's IP has changed to \(address)")
+            }
+            guard let node = nodes.get(key) else { return }
+            if let range = CIDR(ipv4Network: node.spec.podCIDR), range != registered.assignedPodRange {
+                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(range)")
+            }
+            await Cluster.attempt(self.logger) { try await self.mark(node) }
+        }
+    }
+
+    /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
+    private var detectedAddress: String? {
+        self.options.isWorker && !self.options.isNodeAddressFixed ? self.options.endpoint?.localAddress : nil
+    }
+
+    private func node() async throws -> CoreV1.Node {
+        do {
+            return try await self.client.get(name: self.options.nodeName)
+        } catch let error as StatusError where error.isNotFound {
+            return try await self.client.create(CoreV1.Node { $0.metadata.name = self.options.nodeName })
+        }
+    }
+
+    private func mark(_ node: CoreV1.Node) async throws {
+        let isMarked = !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
+        let labels =
+            isMarked && node.metadata.labels[Self.controlPlaneLabel] == nil ? [Self.controlPlaneLabel: ""] : [:]
+        let annotations = self.annotations().filter { node.metadata.annotations[$0.key] != $0.value }
+        guard !labels.isEmpty || !annotations.isEmpty else { return }
+        try await self.client.mark(node: node.metadata.name, labels: labels, annotations: annotations)
+    }
+}
+
+extension KubernetesClient {
+    /// Adds labels and annotations to a Node.
+    func mark(node name: String, labels: [String: String] = [:], annotations: [String: String]) async throws {
+        let patch: JSONValue = ["metadata": ["labels": JSONValue(labels), "annotations": JSONValue(annotations)]]
+        try await self.patch(CoreV1.Node.self, name: name, patchType: .merge, bytes: patch.encoded)
+    }
+}
+
+extension CoreV1.Node {
+    var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil }
+}
+
+extension JSONValue {
+    init(_ texts: [String: String]) { self = .object(JSONObject(byKey: texts.mapValues(JSONValue.string))) }
+}

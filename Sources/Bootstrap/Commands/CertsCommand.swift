@@ -1,0 +1,144 @@
+internal import ArgumentParser
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Wire
+
+/// `martlet certs`: a node's certificates and the cluster's CA.
+struct CertsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "certs",
+        abstract: "Check and renew certificates, rotate the CA, and upload what further control planes need.",
+        subcommands: [CheckExpiration.self, Renew.self, RotateCA.self, Upload.self]
+    )
+
+    struct CheckExpiration: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List this node's certificates and when they expire.")
+
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws {
+            let options = try self.node.options()
+            let pki = ClusterLayout(options).pki
+            var rows = [["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY"]]
+            if options.isWorker {
+                rows += ["kubelet-client", "kubelet-server"].map {
+                    [$0] + Self.expiration("\(pki)/\($0)-current.pem") + [ClusterAuthority.cluster.rawValue]
+                }
+            } else {
+                rows += ClusterCertificate.allCases.map {
+                    [$0.path] + Self.expiration("\(pki)/\($0.path).crt") + [$0.authority.rawValue]
+                }
+                rows += [[], ["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME"]]
+                rows += ClusterAuthority.allCases.map { [$0.rawValue] + Self.expiration("\(pki)/\($0.rawValue).crt") }
+            }
+            for line in TextColumns(rows: rows, gap: 3).lines { Console().line(line) }
+        }
+
+        private static func expiration(_ path: String) -> [String] {
+            guard let end = Files.line(path).flatMap({ try? PeerCertificate(pem: $0) })?.notAfter else {
+                return ["<missing>", ""]
+            }
+            let rest = end.secondsSinceEpoch - SystemWallClock().now().secondsSinceEpoch
+            return [TimeText.encode(seconds: end.secondsSinceEpoch), rest < 0 ? "<expired>" : TextColumns.age(rest)]
+        }
+    }
+
+    struct Renew: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Renew a control plane's certificates now.",
+            discussion: """
+                They renew themselves after two thirds of their life. A running node shows the new ones within half a \
+                minute, without closing a connection.
+                """
+        )
+
+        @Argument(help: "Names from `check-expiration`, or `all`.") var names = ["all"]
+        @OptionGroup var node: InstalledNode
+        @OptionGroup var logging: LoggingFlags
+
+        func run() async throws {
+            let options = try self.node.options()
+            guard !options.isWorker else {
+                throw BootstrapError(.badOption, "a worker renews its certificates itself, and when it joins again")
+            }
+            let chosen = try self.names.flatMap { name in
+                let found = ClusterCertificate.allCases.filter { name == "all" || $0.path == name }
+                if !found.isEmpty { return found }
+                throw BootstrapError(
+                    .badOption,
+                    "there is no certificate \(name): see `martlet certs check-expiration`"
+                )
+            }
+            // Without its keys `prepare` would make a new CA.
+            _ = try SharedKeys(directory: ClusterLayout(options).pki)
+            let (now, logger) = (SystemWallClock().now(), self.logging.logger())
+            let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
+            for certificate in chosen {
+                try identity.reissue(certificate, now: now)
+                Console().line("certificate \(certificate.path) renewed")
+            }
+            try identity.writeKubeconfig()
+        }
+    }
+
+    struct RotateCA: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rotate-ca",
+            abstract: "Replace the cluster's CA and its key on all nodes, in three stages: run it once for each.",
+            discussion: """
+                In each stage all control planes start anew within their processes, which interrupts the API for some \
+                seconds; containers go on. The store's CA, the front proxy's and the service account key stay.
+                """
+        )
+
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws {
+            let options = try self.node.options()
+            let stage = try await KeyRotation(options).advanceAuthority(now: SystemWallClock().now())
+            let again = "Then run this command again."
+            let text =
+                switch stage {
+                case .trust:
+                    "all nodes trust the new CA beside the old one. Restart the pods that talk to the API server, and "
+                        + "copy \(options.kubeconfigPath) again to where it is used. \(again)"
+                case .sign:
+                    "all nodes have certificates from the new CA. Copy \(options.kubeconfigPath) again, and have other "
+                        + "client certificates issued anew. \(again)"
+                case .retire: "the old CA is no longer trusted."
+                }
+            Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text)")
+        }
+    }
+
+    struct Upload: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Upload the shared certificates for two hours, and print the command that joins a control plane."
+        )
+
+        @Option(help: "The key to encrypt them with; by default a random one.") var certificateKey: String?
+        @OptionGroup var node: InstalledNode
+        @OptionGroup var logging: LoggingFlags
+
+        func run() async throws {
+            let options = try self.node.options()
+            let keys = try SharedKeys(directory: ClusterLayout(options).pki)
+            let key = try self.certificateKey.map(CertificateKey.parse) ?? CertificateKey()
+            let record = try BootstrapToken.Record(token: nil, ttl: "2h", description: "For control planes.")
+            let logger = self.logging.logger()
+            let command = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+                client in
+                // A cluster that nobody can join is refused before anything is uploaded.
+                _ = try await ClusterInfo(client)
+                try await UploadedCertificates.upload(keys, sealedWith: key, client)
+                try await client.create(record.secret)
+                return try await ClusterInfo.joinCommand(for: record.token, client)
+            }
+            Console().line("\(command) \(UploadedCertificates.joinFlags(key))")
+        }
+    }
+}

@@ -1,0 +1,93 @@
+internal import ArgumentParser
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Store
+internal import Transport
+internal import Wire
+
+/// `martlet leave`: takes this machine out of its cluster, which goes on.
+struct LeaveCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "leave",
+        abstract: "Remove this node from its cluster, with its member of the store, and reset the machine.",
+        discussion:
+            "Its pods end at once and are replaced elsewhere; `kubectl drain` beforehand respects their budgets."
+    )
+
+    @OptionGroup var node: InstalledNode
+    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        let options = try self.node.options()
+        let (console, logger) = (Console(), self.logging.logger())
+        let membership = options.isWorker ? nil : try StoreMembership(options, logger: logger)
+        guard membership?.others.isEmpty != true else {
+            throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
+        }
+        let plan = try ResetPlan(options)
+        console.line("This removes the Node \(options.nodeName) from its cluster, and for good:")
+        for line in plan.lines { console.line("  \(line)") }
+        try self.confirmation.ask(console, refusal: "nothing was removed")
+        do {
+            if let membership {
+                try await Self.leave(membership, options, console: console, logger: logger)
+            } else {
+                try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
+            }
+        } catch {
+            let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
+            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): try again, or \(remedy)")
+        }
+        try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).reset()
+    }
+
+    private static func leave(
+        _ membership: StoreMembership,
+        _ options: ClusterOptions,
+        console: Console,
+        logger: Logger
+    ) async throws {
+        let hosts = membership.others.compactMap { PeerURL($0.url)?.endpoint }
+        let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
+        try await console.step("store member") { try await membership.leave() }
+        // Its kubelet would make the Node anew.
+        try await ProcessLock.endHolder(path: ClusterLayout(options).pidFile)
+        try await console.step("Node") {
+            var failure: (any Error)?
+            for case .tcp(let host, _) in hosts {
+                var configuration = identity.clientConfiguration(.upkeep)
+                configuration.endpoint = .tcp(host: host, port: options.securePort)
+                do {
+                    return try await KubernetesClient.with(configuration, logger: logger) {
+                        try await $0.delete(CoreV1.Node.self, name: options.nodeName)
+                    }
+                } catch let error as StatusError where error.isNotFound {
+                    return
+                } catch {
+                    failure = error
+                }
+            }
+            if let failure { throw failure }
+        }
+    }
+
+    private static func askForDeletion(_ options: ClusterOptions, logger: Logger) async throws {
+        guard !options.isInKubeadmCluster else { throw BootstrapError(.notPermitted, "kubeadm made it") }
+        try await KubernetesClient.with(kubeconfig: ClusterLayout(options).kubeletKubeconfig, logger: logger) {
+            client in
+            do {
+                try await client.mark(node: options.nodeName, annotations: [NodeRegistration.leavingAnnotation: "true"])
+                while true {
+                    _ = try await client.get(CoreV1.Node.self, name: options.nodeName)
+                    try await SystemWallClock().sleep(for: .milliseconds(100))
+                }
+            } catch let error as StatusError where error.isNotFound {
+                return
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+internal import ArgumentParser
+internal import Store
+internal import Wire
+
+/// `martlet recover`: the way back from a lost quorum.
+struct RecoverCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "recover",
+        abstract: "Go on with this control plane alone, after the store has lost its quorum for good.",
+        discussion: "Says what is lost, and asks where there is a terminal. Refused while the store has a quorum."
+    )
+
+    @OptionGroup var node: InstalledNode
+    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        let options = try self.node.options()
+        let (layout, console) = (ClusterLayout(options), Console())
+        let membership = try StoreMembership(options, logger: self.logging.logger())
+        let others = membership.others
+        guard !others.isEmpty else {
+            throw BootstrapError(.badOption, "this is the only control plane: `martlet up --detach` starts it")
+        }
+        let hasQuorum = try await console.step("looking for a quorum") {
+            await withTaskGroup(of: Bool.self) { group in
+                for url in [options.storeClientURL] + others.map(\.url) {
+                    group.addTask { (try? await membership.withClient(of: [url]) { try await $0.members() }) != nil }
+                }
+                defer { group.cancelAll() }
+                return await group.contains(true)
+            }
+        }
+        guard !hasQuorum else {
+            throw BootstrapError(
+                .badOption,
+                "the store has a quorum, so nothing was changed: `kubectl delete node NAME` removes a lost control plane"
+            )
+        }
+        let names = others.map(\.name).sorted()
+        console.line(
+            """
+            \(options.nodeName) becomes the store's only member. This loses:
+              the members \(names.joined(separator: ", ")), which must stay off until `martlet reset` has run on them
+              all writes that they acknowledged while \(options.nodeName) was off, cut off or behind
+            """
+        )
+        try self.confirmation.ask(console, refusal: "nothing was changed")
+        try await ProcessLock.endHolder(path: layout.pidFile)
+        try await BackgroundProcess(layout: layout, console: console).start(
+            options.upArguments + ["--force-new-cluster"]
+        )
+        try layout.otherMembers.write([])
+        console.line("To have their pods replaced now: kubectl delete node \(names.joined(separator: " "))")
+    }
+}

@@ -1,0 +1,116 @@
+internal import ArgumentParser
+internal import Core
+internal import KubernetesAPI
+internal import Logging
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// A worker's own load balancer for the API servers, at 127.0.0.1.
+///
+/// Connections go to the first server that accepts them. One that fails its health check while another passes is moved
+/// to the end, and its connections are closed: a stopped or cut-off machine closes none itself. State: `Mutex`.
+final class APIServerBalancer: Sendable {
+    private typealias Server = TCPRelay.Target
+
+    private static let checkInterval = Duration.seconds(1)
+    private static let checkTimeout = Duration.seconds(1)
+
+    private let options: ClusterOptions
+    private let clock: any WallClock
+    private let logger: Logger
+    private let servers: Mutex<[Server]>
+
+    private var saved: SavedLines { ClusterLayout(self.options).apiServers }
+
+    init(_ options: ClusterOptions, clock: any WallClock, logger: Logger) {
+        self.options = options
+        self.clock = clock
+        self.logger = logger
+        self.servers = Mutex([])
+        self.use(self.saved.lines.compactMap(ControlPlaneEndpoint.init(argument:)))
+    }
+
+    /// Takes the servers from the EndpointSlice of the Service `kubernetes`.
+    func learn(_ slice: DiscoveryV1.EndpointSlice) throws {
+        guard let port = slice.ports.first?.port, !slice.endpoints.isEmpty else { return }
+        let known = slice.endpoints.flatMap(\.addresses).map { ControlPlaneEndpoint(host: $0, port: Int(port)) }
+        self.use(known)
+        try self.saved.write(known.map(\.description).sorted())
+    }
+
+    /// Keeps the order of the servers that stay. The address at which the node joined is never forgotten.
+    private func use(_ known: [ControlPlaneEndpoint]) {
+        let all = known.shuffled() + [self.options.endpoint].compactMap(\.self)
+        let wanted = all.map { Server(host: $0.host, port: $0.port) }
+        self.servers.withLock { servers in
+            servers.removeAll { !wanted.contains($0) }
+            for server in wanted where !servers.contains(server) { servers.append(server) }
+        }
+    }
+
+    /// Relays and checks until cancelled.
+    func run(didBind: @escaping @Sendable () -> Void) async throws {
+        let relay = TCPRelay { self.servers.withLock { $0 } }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("relay") {
+                try await relay.run(host: "127.0.0.1", port: self.options.securePort) { _ in didBind() }
+            }
+            group.addPart("health checks") { try await self.check(relay) }
+            try await group.next()
+        }
+    }
+
+    private func check(_ relay: TCPRelay) async throws {
+        var clients: [Server: HTTPClient] = [:]
+        while true {
+            try await self.clock.tick(every: Self.checkInterval)
+            let servers = self.servers.withLock { $0 }
+            let used = relay.connected.union(servers.prefix(1))
+            let all = used.union(servers)
+            guard all.count > 1 else { continue }
+            clients = clients.filter { all.contains($0.key) }
+            for server in all where clients[server] == nil {
+                // The answer only decides the route: whoever is reached by it is verified by each client.
+                let (endpoint, tls) = (HTTPEndpoint.tcp(host: server.host, port: server.port), Self.unverified)
+                clients[server] = try HTTPClient(endpoint: endpoint, tls: tls, logger: self.logger)
+            }
+            for server in used where await Self.firstHealthy(clients.filter { $0.key == server }) == nil {
+                // While the store elects a leader none answers, and then all do: so it is asked once more.
+                guard let other = await Self.firstHealthy(clients.filter { $0.key != server }),
+                    await Self.firstHealthy(clients.filter { $0.key == server }, timeout: Self.checkTimeout / 2) == nil
+                else { continue }
+                self.logger.warning(
+                    "API server failed over",
+                    metadata: ["from": "\(server.host)", "to": "\(other.host)"]
+                )
+                self.servers.withLock { $0 = [other] + $0.filter { $0 != other && $0 != server } + [server] }
+                relay.disconnect(from: server)
+                // Its connection may be dead without having closed.
+                clients[server] = nil
+            }
+        }
+    }
+
+    private static let unverified = TLSClientConfiguration(trust: .anyone)
+
+    /// The first server whose `/livez` passes, which takes a quorum of the store.
+    private static func firstHealthy(
+        _ clients: [Server: HTTPClient],
+        timeout: Duration = APIServerBalancer.checkTimeout
+    ) async -> Server? {
+        await withTaskGroup(of: Server?.self) { group in
+            for (server, client) in clients {
+                group.addTask {
+                    let head = HTTPRequestHead(method: "GET", path: "/livez")
+                    let response = try? await client.execute(head, timeout: timeout)
+                    _ = try? await response?.body.collect(upTo: 1 << 16)
+                    return response?.status == 200 ? server : nil
+                }
+            }
+            defer { group.cancelAll() }
+            for await case let server? in group { return server }
+            return nil
+        }
+    }
+}

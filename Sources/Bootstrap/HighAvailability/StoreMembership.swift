@@ -1,0 +1,126 @@
+internal import Core
+internal import Identity
+internal import Linux
+internal import Logging
+internal import Store
+internal import Transport
+internal import Wire
+
+/// A control plane's place among the store's members, as commands change it from outside its process.
+struct StoreMembership: Sendable {
+    private let options: ClusterOptions
+    private let tls: TLSClientConfiguration
+    private let logger: Logger
+
+    private var layout: ClusterLayout { ClusterLayout(self.options) }
+
+    /// Reads the store's client certificate; throws on a machine that is no control plane.
+    init(_ options: ClusterOptions, logger: Logger) throws {
+        func read(_ name: String) throws -> String {
+            let path = "\(ClusterLayout(options).pki)/\(name)"
+            if let text = try KeyFile.read(path) { return text }
+            throw BootstrapError(.file, "\(path) is missing: run this on a control plane")
+        }
+        self.tls = try TLSClientConfiguration(
+            trust: .authorities(pem: read("\(ClusterAuthority.store.rawValue).crt")),
+            certificateChainPEM: read("\(ClusterCertificate.storeClient.path).crt"),
+            privateKeyPEM: read("\(ClusterCertificate.storeClient.path).key")
+        )
+        self.options = options
+        self.logger = logger
+    }
+
+    /// The other members as this control plane knew them last.
+    var others: [(name: String, url: String)] {
+        self.layout.otherMembers.lines.map { $0.split(separator: " ").map(String.init) }.filter { $0.count == 2 }
+            .map { ($0[0], $0[1]) }
+    }
+
+    /// Saves `others`; a member that has never run has no name yet.
+    static func save(_ others: [Etcd.Member], in layout: ClusterLayout) throws {
+        try layout.otherMembers.write(
+            others.compactMap { other in other.clientURLs.first.map { "\(other.name) \($0)" } }
+        )
+    }
+
+    /// Runs `body` with a client of the members at these URLs; by default of this machine's.
+    func withClient<Result>(
+        of urls: [String]? = nil,
+        _ body: (EtcdStore) async throws -> Result
+    ) async throws -> Result {
+        let endpoints = (urls ?? []).compactMap { PeerURL($0)?.endpoint }
+        let own = HTTPEndpoint.tcp(host: "127.0.0.1", port: self.options.storePort)
+        let client = try EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
+        do {
+            let result = try await body(client)
+            await client.shutdown()
+            return result
+        } catch {
+            await client.shutdown()
+            throw error
+        }
+    }
+
+    /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it
+    /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
+    func join(at url: String, identity: ClusterIdentity) async throws {
+        let members = try await self.withClient(of: [url]) { client in
+            // What an interrupted join has left, or this machine before it was reinstalled.
+            try await self.removeOwn(client)
+            while true {
+                do {
+                    return try await client.addLearner(peerURL: self.options.storePeerURL)
+                } catch let error as StoreError where error.code == .tooManyLearners {
+                    try await SystemWallClock().sleep(for: .milliseconds(100))
+                }
+            }
+        }
+        if self.layout.hasStore {
+            try Files.removeTree("\(self.layout.store).replaced")
+            try Files.rename(self.layout.store, to: "\(self.layout.store).replaced")
+        }
+        var cluster = ClusterConfiguration(identity)
+        cluster.isNew = false
+        cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }
+        // The member that was asked has applied the change for sure; it is asked first.
+        let asked = members.firstIndex { $0.clientURLs.contains(url) }
+        if let asked { cluster.initialMembers.swapAt(0, asked) }
+        var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
+        configuration.cluster = cluster
+        try await StoreMember.open(configuration, logger: self.logger).shutdown()
+        try Self.save(members.filter { $0.peerURLs != cluster.peerURLs }, in: self.layout)
+    }
+
+    /// Removes this machine's member, through the others.
+    func leave() async throws {
+        try await self.withClient(of: self.others.map(\.url)) { client in
+            do {
+                try await self.removeOwn(client)
+            } catch {
+                // A leader that removes itself may be gone before it has answered.
+                try await self.removeOwn(client)
+            }
+        }
+        try self.layout.otherMembers.write([])
+    }
+
+    private func removeOwn(_ client: EtcdStore) async throws {
+        for member in try await client.members() where member.peerURLs.contains(self.options.storePeerURL) {
+            try await client.removeMember(id: member.id)
+        }
+    }
+}
+
+/// Decides when a member that has no Node and does not answer is gone for good. Pure.
+struct MemberDepartures {
+    /// The time that a control plane which joins has from being added to its start.
+    static let gracePeriod = Duration.seconds(15)
+
+    private var missingSince: [UInt64: Instant] = [:]
+
+    /// Returns those of the members missing now that have been so, without a break, for the grace period.
+    mutating func departed(of missing: Set<UInt64>, now: Instant) -> [UInt64] {
+        self.missingSince = Dictionary(uniqueKeysWithValues: missing.map { ($0, self.missingSince[$0] ?? now) })
+        return self.missingSince.filter { now - $0.value >= Self.gracePeriod }.keys.sorted()
+    }
+}

@@ -1,0 +1,102 @@
+internal import Core
+internal import Identity
+internal import Kubelet
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+
+/// A worker's kubeconfig and its two certificates, which it gets by CertificateSigningRequests.
+struct WorkerIdentity: Sendable {
+    let options: ClusterOptions
+    let logger: Logger
+
+    private var layout: ClusterLayout { ClusterLayout(self.options) }
+    var clientCertificatePath: String { "\(self.layout.pki)/kubelet-client-current.pem" }
+    var serverCertificatePath: String { "\(self.layout.pki)/kubelet-server-current.pem" }
+
+    /// TLS bootstrap: trades the token for a client certificate. The token does not stay on the machine.
+    func bootstrap(at endpoint: ControlPlaneEndpoint, token: BootstrapToken, authorityPEM: String) async throws {
+        let path = "\(self.layout.pki)/bootstrap-kubelet.conf"
+        try Files.makeRestricted(self.layout.pki)
+        defer { try? Files.remove(path) }
+        let cluster = Kubeconfig.Cluster(server: endpoint.url, certificateAuthorityPEM: authorityPEM)
+        try Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "bootstrap", user: .init(token: token.text))
+            .write(to: path)
+        try self.write(try await self.requestClientCertificate(with: path), trusting: authorityPEM)
+    }
+
+    /// The CA bundle of the kubeconfig; throws, with the remedy, unless the client certificate is valid.
+    func checkedAuthority(now: Instant) throws -> String {
+        let remedy = "join again with the line from `martlet token create --print-join-command` on the control plane"
+        guard let connection = try? ClientFlags.connection(self.layout.kubeletKubeconfig),
+            let pair = connection.clientKeyPair, let authorityPEM = connection.certificateAuthorityPEM
+        else { throw BootstrapError(.notReady, "this node has no client certificate: \(remedy)") }
+        let certificate = try PeerCertificate(pem: pair.certificatePEM)
+        if certificate.isValid(at: now) { return authorityPEM }
+        let times = [certificate.notBefore, certificate.notAfter, now].map {
+            TimeText.encode(seconds: $0.secondsSinceEpoch)
+        }
+        throw BootstrapError(
+            .notReady,
+            "this node's client certificate is valid from \(times[0]) to \(times[1]), and its clock says \(times[2]): "
+                + "set the clock and run `martlet up --detach`, or \(remedy)"
+        )
+    }
+
+    /// The kubelet's credentials, which rotate while it runs.
+    func credentials() async throws -> KubeletCredentials {
+        var files = KubeletCredentials.Options(
+            kubeconfigPath: self.layout.kubeletKubeconfig,
+            certificateDirectory: self.layout.pki
+        )
+        files.rotates = true
+        return try await KubeletCredentials(files, nodeName: self.options.nodeName, logger: self.logger)
+    }
+
+    /// Puts another CA bundle into the kubeconfig.
+    func trust(_ authorityPEM: String) throws {
+        try self.write(Kubeconfig(path: self.layout.kubeletKubeconfig), trusting: authorityPEM)
+    }
+
+    /// The paths of the certificates that another CA has signed than the first of the bundle, which signs now.
+    func outdatedCertificates(notSignedBy authorityPEM: String) -> [String] {
+        guard !self.options.isInKubeadmCluster, let signer = try? PublicKeyPin.all(in: authorityPEM).first else {
+            return []
+        }
+        return [self.clientCertificatePath, self.serverCertificatePath].filter { path in
+            Files.line(path).map(signer.hasSigned) == false
+        }
+    }
+
+    /// Replaces those certificates. The kubelet asks for a serving certificate itself when it finds none.
+    func renewCertificates(notSignedBy authorityPEM: String) async throws {
+        let outdated = self.outdatedCertificates(notSignedBy: authorityPEM)
+        if outdated.contains(self.serverCertificatePath) { try Files.remove(self.serverCertificatePath) }
+        guard outdated.contains(self.clientCertificatePath) else { return }
+        _ = try await self.requestClientCertificate(with: self.layout.kubeletKubeconfig)
+    }
+
+    /// Gets a certificate for a new key as the user of a kubeconfig; returns a kubeconfig that shows it.
+    private func requestClientCertificate(with path: String) async throws -> Kubeconfig {
+        let fresh = "\(self.layout.kubeletKubeconfig).new"
+        try Files.remove(fresh)
+        defer { try? Files.remove(fresh) }
+        try await withStepTimeout("the node's certificate (see `kubectl get csr`)") {
+            var files = KubeletCredentials.Options(kubeconfigPath: fresh, certificateDirectory: self.layout.pki)
+            files.bootstrapKubeconfigPath = path
+            try await KubeletCredentials(files, nodeName: self.options.nodeName, logger: self.logger).client.shutdown()
+        }
+        return try Kubeconfig(path: fresh)
+    }
+
+    /// Writes the kubelet's kubeconfig, with the node's balancer as its server.
+    private func write(_ kubeconfig: Kubeconfig, trusting authorityPEM: String) throws {
+        let server = "https://127.0.0.1:\(self.options.securePort)"
+        var cluster = Kubeconfig.Cluster(server: server, certificateAuthorityPEM: authorityPEM)
+        // The one name that the certificates of all API servers have.
+        cluster.tlsServerName = "kubernetes"
+        var kubeconfig = kubeconfig
+        kubeconfig.clusters = kubeconfig.clusters.mapValues { _ in cluster }
+        try kubeconfig.write(to: self.layout.kubeletKubeconfig)
+    }
+}

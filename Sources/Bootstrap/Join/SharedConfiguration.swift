@@ -1,0 +1,51 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Proxy
+internal import Wire
+
+/// The ConfigMap `martlet-config`: the settings that nodes take from the control plane.
+struct SharedConfiguration: Sendable {
+    static let key = ObjectKey(namespace: "kube-system", name: "martlet-config")
+
+    let data: [String: String]
+
+    init(data: [String: String]) { self.data = data }
+
+    init(_ options: ClusterOptions, authorityPEM: String) {
+        self.data = [
+            "node-flags": SavedFlags.text(options.flags.filter { ClusterOptions.clusterWideFlags.contains($0.key) }),
+            "control-plane-flags": SavedFlags.text(options.controlPlaneFlags),
+            "store-url": options.storeClientURL,
+            "ca.crt": authorityPEM,
+        ]
+    }
+
+    /// Reads it; in a cluster that kubeadm made, what corresponds to it. There DaemonSets bring the pod network and the
+    /// service proxy, and CoreDNS runs in pods.
+    init(_ client: KubernetesClient) async throws {
+        func read(_ name: String) async throws -> [String: String] {
+            try await client.get(CoreV1.ConfigMap.self, namespace: Self.key.namespace, name: name).data
+        }
+        do {
+            self.data = try await read(Self.key.name)
+        } catch let error as StatusError where [403, 404].contains(error.status.code) {
+            let text = try await read("kubeadm-config")["ClusterConfiguration"] ?? ""
+            var flags = try KubeadmConfiguration(yaml: Array(text.utf8), for: .initialization).flags
+            flags["--network-backend"] = PodRouter.Backend.external.rawValue
+            flags["--skip-phases"] = "\(InitPhase.proxy.rawValue),\(InitPhase.dns.rawValue)"
+            self.data = ["node-flags": SavedFlags.text(flags)]
+        }
+    }
+
+    var nodeFlags: [String: String] {
+        SavedFlags.flags(in: self.data["node-flags"] ?? "").filter { ClusterOptions.clusterWideFlags.contains($0.key) }
+    }
+
+    var controlPlaneFlags: [String: String] { SavedFlags.flags(in: self.data["control-plane-flags"] ?? "") }
+
+    /// The client URL of one of the store's members; nil in a cluster that kubeadm made.
+    var storeURL: String? { self.data["store-url"] }
+
+    var authorityPEM: String? { self.data["ca.crt"] }
+}

@@ -1,0 +1,211 @@
+internal import ArgumentParser
+internal import Core
+internal import Glibc
+internal import Identity
+internal import Linux
+internal import Proxy
+internal import Runtime
+
+/// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
+struct LocalCluster: Sendable {
+    /// The flags that ask for one.
+    struct Flags: ParsableArguments {
+        @Option(help: "Run this many nodes, each in namespaces of its own and in the background: see `martlet node`.")
+        var nodes: Int?
+        @Option(help: "With --nodes: the number of control planes among them.") var controlPlanes = 1
+        @Option(help: "With --nodes: CIDR range for the nodes' IPs.") var nodesCIDR = "172.30.0.0/24"
+
+        func shape() throws -> Shape? {
+            guard let count = self.nodes else {
+                if self.controlPlanes == 1 { return nil }
+                throw BootstrapError(.badOption, "--control-planes needs --nodes")
+            }
+            guard (1...200).contains(count), (1...count).contains(self.controlPlanes) else {
+                throw BootstrapError(.badOption, "--nodes is from 1 to 200, and --control-planes from 1 to --nodes")
+            }
+            guard let network = CIDR(ipv4Network: self.nodesCIDR), network.prefixLength <= 24 else {
+                throw BootstrapError(.badOption, "--nodes-cidr \(self.nodesCIDR) is not an IPv4 CIDR of /24 or larger")
+            }
+            return Shape(count: count, controlPlanes: self.controlPlanes, network: network)
+        }
+    }
+
+    /// The number of nodes, and their network.
+    struct Shape: Hashable, Sendable {
+        var count: Int
+        var controlPlanes: Int
+        var network: CIDR
+
+        var flags: [String: String] {
+            [
+                "--nodes": "\(self.count)", "--control-planes": "\(self.controlPlanes)",
+                "--nodes-cidr": "\(self.network)",
+            ]
+        }
+
+        /// The host has the first address, the virtual IP is the second, and node N has 10 + N.
+        func address(_ index: Int) -> String { self.network.address(at: index)?.description ?? "" }
+    }
+
+    private let options: ClusterOptions
+    private let shape: Shape
+
+    /// Nil if the machine is a node itself.
+    init?(_ options: ClusterOptions) {
+        guard let shape = options.localNodes else { return nil }
+        self.options = options
+        self.shape = shape
+    }
+
+    /// The control planes come first.
+    var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
+
+    private var bridge: String { "mnodes" + self.options.suffix }
+    private var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
+
+    private func node(_ number: Int) -> LocalNode {
+        var options = self.options
+        options.localNodes = nil
+        options.nodeName = "node-\(number)"
+        options.nodeAddress = self.shape.address(10 + number)
+        options.dataDirectory += "/nodes/\(options.nodeName)"
+        options.stateDirectory += "/nodes/\(options.nodeName)"
+        options.kubeconfigPath = "\(options.dataDirectory)/pki/admin.conf"
+        return LocalNode(
+            options: options,
+            isControlPlane: number <= self.shape.controlPlanes,
+            network: self.shape.network,
+            bridge: self.bridge,
+            link: "mn\(number)" + self.options.suffix
+        )
+    }
+
+    /// Starts the nodes that are off, and sets up those that are new.
+    func start(console: Console, withSample: Bool) async throws {
+        try self.checkFitsWhatIsThere()
+        try await Preflight(options: self.options).checkAndClaim()
+        try SavedFlags(dataDirectory: self.options.dataDirectory).write(self.options.flags)
+        console.line("Starting a cluster of \(self.shape.count) nodes in \(self.shape.network)")
+        try await console.step("network") { try await self.makeNetwork() }
+        let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
+        // Side by side: a control plane is not ready before a quorum runs.
+        try await Self.each(self.nodes) { node in
+            try await node.powerOn()
+            if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
+        }
+        if !first.isSetUp {
+            let flags = first.options.flags.merging(["--control-plane-vip": self.virtualIP ?? ""]) { _, new in new }
+            _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
+        }
+        try await self.join(fresh.filter { $0.name != first.name }, console: console)
+        try self.writeKubeconfig()
+        console.line("Ready after \(console.elapsed): export KUBECONFIG=\(self.options.kubeconfigPath)")
+        guard withSample else { return }
+        for node in self.nodes {
+            let store = try ImageStore(directory: ClusterLayout(node.options).images)
+            try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
+        }
+        let report = try await first.martlet(first.options.upArguments + ["--detach", "--sample"])
+        for line in report.split(separator: "\n").dropFirst() { console.line(String(line)) }
+    }
+
+    /// Starts one node again.
+    func start(_ node: LocalNode) async throws {
+        try await self.makeNetwork()
+        try await node.powerOn()
+        try await Self.run(node)
+    }
+
+    /// Powers all nodes off, and removes their bridge.
+    func stop() async throws {
+        for node in self.nodes { try await node.powerOff() }
+        if if_nametoindex(self.bridge) != 0 { try await Program.required("ip").run(["link", "delete", self.bridge]) }
+    }
+
+    private static func run(_ node: LocalNode) async throws {
+        try await node.martlet(node.options.upArguments + ["--detach"])
+    }
+
+    private func checkFitsWhatIsThere() throws {
+        let before = (try? InstalledNode.options(in: self.options.dataDirectory))
+        guard let before else { return }
+        guard var shape = before.localNodes else {
+            throw BootstrapError(.badOption, "this machine is a node itself: `martlet reset` deletes that for good")
+        }
+        shape.count = max(shape.count, self.shape.count)
+        guard shape == self.shape else {
+            let flags = SavedFlags.arguments(shape.flags).joined(separator: " ")
+            throw BootstrapError(.badOption, "the cluster has \(flags), and only workers can be added to it")
+        }
+    }
+
+    private func join(_ nodes: [LocalNode], console: Console) async throws {
+        guard !nodes.isEmpty else { return }
+        let first = self.node(1)
+        let asked =
+            nodes.contains(where: \.isControlPlane)
+            ? ["certs", "upload", "--data-dir", first.options.dataDirectory]
+            : ["token", "create", "--print-join-command", "--ttl", "1h", "--kubeconfig", first.options.kubeconfigPath]
+        let line = try await first.martlet(asked).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
+        try await Self.each(nodes) { node in
+            var options = node.options
+            // Those of the API server come from the cluster.
+            options.serverFlags = [:]
+            if !node.isControlPlane { options.backupSchedule = nil }
+            let command = node.isControlPlane ? line : Array(line.prefix { $0 != "--control-plane" })
+            _ = try await console.step(node.name) {
+                try await node.martlet(command + SavedFlags.arguments(options.flags))
+            }
+        }
+    }
+
+    /// The bridge with the host's address, and NAT for what nodes send to the world.
+    private func makeNetwork() async throws {
+        let (network, own) = (self.shape.network, self.shape.address(1))
+        for (name, link) in try HostLinks().links
+        where name != self.bridge && link.addresses.compactMap({ IPAddress($0) }).contains(where: network.contains) {
+            throw BootstrapError(.badOption, "the link \(name) is in \(network): choose another with --nodes-cidr")
+        }
+        try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note()
+        try Files.write(Array("1".utf8), to: "/proc/sys/net/ipv4/ip_forward")
+        let mac = (["0a", "58"] + (IPAddress(own)?.bytes ?? []).map { String($0, radix: 16) }).joined(separator: ":")
+        let commands = """
+            \(if_nametoindex(self.bridge) == 0 ? "link add \(self.bridge) address \(mac) type bridge" : "")
+            address replace \(own)/\(network.prefixLength) dev \(self.bridge)
+            link set \(self.bridge) up
+
+            """
+        try await Program.required("ip").run(["-batch", "-"], input: commands)
+        try await NftClient().apply(
+            """
+            table ip \(self.options.tableName)
+            flush table ip \(self.options.tableName)
+            table ip \(self.options.tableName) {
+                chain nodes {
+                    type nat hook postrouting priority srcnat
+                    ip saddr \(network) oifname != "\(self.bridge)" masquerade
+                }
+            }
+
+            """
+        )
+    }
+
+    /// The first control plane's kubeconfig, with the address at which the host reaches the API.
+    private func writeKubeconfig() throws {
+        let first = self.node(1).options
+        var kubeconfig = try Kubeconfig(path: first.kubeconfigPath)
+        let server = "https://\(self.virtualIP ?? first.nodeAddress):\(first.securePort)"
+        kubeconfig.clusters[AdministratorFile.clusterName]?.server = server
+        try kubeconfig.write(to: self.options.kubeconfigPath)
+    }
+
+    private static func each(_ nodes: [LocalNode], _ body: @escaping @Sendable (LocalNode) async throws -> Void)
+        async throws
+    {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for node in nodes { group.addTask { try await body(node) } }
+            try await group.waitForAll()
+        }
+    }
+}

@@ -1,0 +1,139 @@
+internal import Core
+internal import Glibc
+internal import Linux
+internal import Proxy
+
+/// A machine made of namespaces (network, mounts, PIDs, hostname, IPC), which runs a node like any other machine.
+///
+/// `unshare` holds the namespaces, and its child is their first process: when that ends the kernel ends all others, as
+/// a power cut would.
+struct LocalNode: Sendable {
+    let options: ClusterOptions
+    let isControlPlane: Bool
+    /// The network of all nodes, whose first address is the host's.
+    let network: CIDR
+    let bridge: String
+    /// The host's end of the node's veth pair.
+    let link: String
+
+    var name: String { self.options.nodeName }
+    private var pidFile: SavedLines { SavedLines(path: "\(self.options.stateDirectory).pid") }
+
+    /// True once `init` or `join` has come far enough for `martlet up` to start it.
+    var isSetUp: Bool {
+        let layout = ClusterLayout(self.options)
+        return !SavedFlags(dataDirectory: self.options.dataDirectory).arguments.isEmpty
+            && (layout.hasStore || Files.exists(layout.kubeletKubeconfig))
+    }
+
+    /// The PID of `unshare`; nil while the machine is off.
+    var holder: Int32? {
+        let words = self.pidFile.lines
+        guard words.count == 2, let pid = Int32(words[0]), ProcessHandle.startTime(ofPID: pid) == UInt64(words[1]),
+            Files.exists("/proc/\(pid)/ns/net")
+        else { return nil }
+        return pid
+    }
+
+    /// Makes the machine if it is off, lets it go on if it is paused, and connects it.
+    func powerOn() async throws {
+        let ip = try Program.required("ip")
+        if self.holder == nil {
+            try await self.powerOff()
+            let pid = try await self.makeNamespaces()
+            try await ip.run(["link", "add", self.link, "type", "veth", "peer", "name", "eth0", "netns", "\(pid)"])
+            let commands = """
+                link set lo up
+                address add \(self.options.nodeAddress)/\(self.network.prefixLength) dev eth0
+                link set eth0 up
+                route add default via \(self.network.address(at: 1)?.description ?? "")
+
+                """
+            try await Program.required("nsenter").run(
+                ["--net=/proc/\(pid)/ns/net", "ip", "-batch", "-"],
+                input: commands
+            )
+        }
+        try await ip.run(["link", "set", self.link, "master", self.bridge, "up"])
+        for pid in self.processes { kill(pid, SIGCONT) }
+    }
+
+    private func makeNamespaces() async throws -> Int32 {
+        // The host's stub resolver is at a loopback address, which is another one here. With SIGCHLD ignored, the
+        // kernel reaps the orphans.
+        let script = """
+            hostname \(self.name) && mount --make-rshared / || exit
+            [ ! -e /run/systemd/resolve/resolv.conf ] || mount --bind /run/systemd/resolve/resolv.conf /etc/resolv.conf
+            : > "$0"; exec env --ignore-signal=CHLD sleep infinity
+            """
+        let ready = "\(self.options.stateDirectory).ready"
+        try Files.makeDirectories(Files.parent(ready), mode: 0o711)
+        try Files.remove(ready)
+        let namespaces = ["--net", "--mount", "--pid", "--uts", "--ipc", "--fork", "--kill-child", "--mount-proc"]
+        let pid = try Child(
+            path: "/usr/bin/unshare",
+            arguments: namespaces + ["/bin/sh", "-c", script, ready],
+            environment: ["PATH=/usr/sbin:/usr/bin:/sbin:/bin"],
+            directory: "/",
+            newSession: true
+        ).start()
+        try self.pidFile.write(["\(pid)", "\(ProcessHandle.startTime(ofPID: pid) ?? 0)"])
+        while !Files.exists(ready) {
+            guard self.holder != nil else {
+                throw BootstrapError(.process, "unshare made no namespaces for \(self.name)")
+            }
+            try await SystemWallClock().sleep(for: .milliseconds(5))
+        }
+        return pid
+    }
+
+    /// Ends all of the machine's processes at once, and removes what a reboot would.
+    func powerOff() async throws {
+        let processes = self.processes.compactMap { try? ProcessHandle(pid: $0) }
+        for process in processes { try process.signal(SIGKILL) }
+        for process in processes { _ = try process.waitForExit(milliseconds: 10_000) }
+        // The kernel takes its time to remove a namespace's links.
+        if if_nametoindex(self.link) != 0 { try? await Program.required("ip").run(["link", "delete", self.link]) }
+        for name in [self.options.cgroupName, self.options.systemCgroupName] { try await ControlGroups.remove(name) }
+        try Files.removeTree(self.options.stateDirectory)
+        try Files.remove(self.pidFile.path)
+    }
+
+    /// Stops all of the machine's processes by SIGSTOP; its kernel goes on accepting connections.
+    func pause() {
+        var stopped: Set<Int32> = []
+        // One may have started another meanwhile.
+        while case let more = self.processes.subtracting(stopped), !more.isEmpty {
+            for pid in more { kill(pid, SIGSTOP) }
+            stopped.formUnion(more)
+        }
+    }
+
+    /// Pulls the machine's network cable.
+    func disconnect() async throws { try await Program.required("ip").run(["link", "set", self.link, "nomaster"]) }
+
+    /// The arguments of `nsenter` that run a command on the machine.
+    func entering(_ command: [String]) throws -> [String] {
+        guard let pid = self.holder else {
+            throw BootstrapError(.notReady, "\(self.name) is off: `martlet node start \(self.name)` starts it")
+        }
+        return [
+            "--target", "\(pid)", "--net", "--mount", "--uts", "--ipc", "--pid=/proc/\(pid)/ns/pid_for_children", "--",
+        ]
+            + command
+    }
+
+    /// Runs this program on the machine, and returns what it printed.
+    @discardableResult
+    func martlet(_ arguments: [String]) async throws -> String {
+        let command = try self.entering([Files.linkTarget(Program.ownPath) ?? "martlet"] + arguments)
+        do {
+            return try await Program.required("nsenter").output(command)
+        } catch let error as ProxyError {
+            let cause = error.message.firstRange(of: "Error: ").map { error.message[$0.upperBound...] }
+            throw BootstrapError(.process, "\(self.name): \(cause ?? error.message[...])")
+        }
+    }
+
+    private var processes: Set<Int32> { self.holder.map { ProcessMeter.families(of: [$0]) } ?? [] }
+}

@@ -1,0 +1,142 @@
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Proxy
+internal import Runtime
+internal import Wire
+
+/// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
+/// server's socket listens throughout, so that new connections wait instead of being refused.
+struct NodeUpgrade {
+    /// The flags that are meant for one start only, and whether each has a value.
+    private static let transientFlags = [
+        "--ready-descriptor": true, "--listener-descriptor": true, "--force-new-cluster": false,
+    ]
+
+    let options: ClusterOptions
+    /// The path of the program to go to.
+    let program: String
+    let logger: Logger
+    private let process: Int32
+
+    private var layout: ClusterLayout { ClusterLayout(self.options) }
+    private var running: String { "/proc/\(self.process)/exe" }
+
+    /// - Parameter program: nil for this one.
+    init(_ options: ClusterOptions, to program: String?, logger: Logger) throws {
+        guard let process = ProcessLock.holder(path: ClusterLayout(options).pidFile) else {
+            throw BootstrapError(.notReady, "the node is not running: start it with `martlet up` of the new program")
+        }
+        let path = program ?? Program.ownPath
+        self.program = try Descriptor(path: path, .readOnly).path ?? path
+        self.options = options
+        self.logger = logger
+        self.process = process
+    }
+
+    /// The versions of both programs and of all nodes, as rows of a table, and the reasons against the upgrade.
+    func plan() async throws -> (rows: [[String]], objections: [String]) {
+        let (old, new) = (try await Self.version(of: self.running), try await Self.version(of: self.program))
+        var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
+        if self.options.isWorker {
+            // Through the node's own balancer.
+            let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.securePort)
+            guard let server = try await ServerGreeting(from: balancer, logger: self.logger).minorVersion else {
+                return (rows, [])
+            }
+            rows.append(["API server", "v1.\(server)"])
+            return (rows, [VersionSkew.objection(kubelet: new.minor, server: server)].compactMap(\.self))
+        }
+        let nodes = try await KubernetesClient.with(kubeconfig: self.options.kubeconfigPath, logger: self.logger) {
+            try await $0.list(CoreV1.Node.self).items
+        }
+        var (controlPlanes, workers): ([String: Int], [String: Int]) = ([:], [:])
+        for node in nodes where node.metadata.name != self.options.nodeName {
+            let (name, version) = (node.metadata.name, node.status.nodeInfo.kubeletVersion)
+            let isControlPlane = node.metadata.annotations[KeyRotation.generationAnnotation] != nil
+            rows.append([isControlPlane ? "control plane" : "worker", version, name])
+            let minor = VersionSkew.minor(in: version)
+            if isControlPlane { controlPlanes[name] = minor } else { workers[name] = minor }
+        }
+        let objections = VersionSkew.objections(
+            from: old.minor,
+            to: new.minor,
+            controlPlanes: controlPlanes,
+            workers: workers
+        )
+        return (rows, objections)
+    }
+
+    /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
+    func apply(timeout: Duration, console: Console) async throws {
+        guard Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") != true else {
+            throw BootstrapError(.badOption, "systemd runs this node: install the new package, which restarts it")
+        }
+        let arguments = Self.lasting(try Files.read("/proc/\(self.process)/cmdline"))
+        try Files.makeRestricted(self.layout.beforeUpgrade)
+        let former = try self.keepRunningProgram()
+        var next = BackgroundProcess(layout: self.layout, console: console, program: self.program)
+        (next.timeout, next.killsOnTimeout) = (timeout, true)
+        if !self.options.isWorker {
+            _ = try await console.step("backup") {
+                let store = try StoreMembership(self.options, logger: self.logger)
+                return try await BackupArchive.make(at: self.backupPath, of: self.options, store: store)
+            }
+            // An older program would find its port taken.
+            if try await Program(path: self.program).output(["up", "--help-hidden"]).contains("--listener-descriptor") {
+                next.listener = try ProcessHandle.listener(ofPID: self.process, port: self.options.securePort)
+            }
+        }
+        // A terminal that closes now must not leave the node without a process.
+        Signal.ignore([Signal.hangUp, Signal.interrupt, Signal.pipe])
+        try await console.step("process \(self.process)") { try await ProcessLock.endHolder(path: self.layout.pidFile) }
+        do {
+            try await next.start(arguments)
+        } catch {
+            next.listener = nil
+            console.line("The new program failed: \(error). Going back to \(former).")
+            try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
+            throw BootstrapError(.process, "the upgrade was rolled back; the log is \(self.layout.logFile)")
+        }
+    }
+
+    private var backupPath: String { "\(self.layout.beforeUpgrade)/backup.tar" }
+
+    /// The path of the running program; of a copy, if its file has been replaced.
+    private func keepRunningProgram() throws -> String {
+        let path = Files.linkTarget(self.running) ?? ""
+        if Files.exists(path) { return path }
+        let copy = "\(self.layout.beforeUpgrade)/martlet"
+        try Files.replace(copy, with: Files.read(self.running, upTo: 1 << 30), mode: 0o755)
+        // A build that is not packaged has its shim beside it.
+        let shim = RuntimeConfiguration.shimName
+        try Files.replaceLink("\(self.layout.beforeUpgrade)/\(shim)", with: "\(Files.parent(path))/\(shim)")
+        return copy
+    }
+
+    /// The arguments in a /proc/PID/cmdline, without the program's name and what was meant for that start only.
+    static func lasting(_ commandLine: [UInt8]) -> [String] {
+        var rest = commandLine.split(separator: 0, omittingEmptySubsequences: false).dropFirst().dropLast()
+            .map { String(decoding: $0, as: UTF8.self) }[...]
+        var arguments: [String] = []
+        while let word = rest.popFirst() {
+            if let hasValue = Self.transientFlags[word] {
+                rest = rest.dropFirst(hasValue ? 1 : 0)
+            } else {
+                arguments.append(word)
+            }
+        }
+        return arguments
+    }
+
+    private static func version(of program: String) async throws -> (text: String, minor: Int) {
+        let text = String(try await Program(path: program).output(["--version"]).prefix { !$0.isNewline })
+        guard text.hasPrefix("martlet "), let minor = VersionSkew.minor(in: text) else {
+            throw BootstrapError(.badOption, "\(program) is not martlet")
+        }
+        return (text, minor)
+    }
+}

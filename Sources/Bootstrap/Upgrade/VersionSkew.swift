@@ -1,0 +1,34 @@
+/// Kubernetes' version skew policy, by minor versions. Pure.
+enum VersionSkew {
+    /// The number of minor versions that a kubelet may be behind the API server.
+    private static let kubeletLagMax = 3
+
+    /// The 32 of `v1.32.3`, wherever that stands in a text.
+    static func minor(in text: String) -> Int? {
+        text.firstRange(of: "v1.").flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber).prefix(4)) }
+    }
+
+    /// The reason why such a kubelet may not talk to such an API server; nil if it may.
+    static func objection(kubelet: Int, server: Int) -> String? {
+        let pair = "a kubelet of v1.\(kubelet) and an API server of v1.\(server)"
+        if kubelet > server { return "\(pair): the kubelet may not be newer; upgrade the control planes first" }
+        guard server - kubelet > Self.kubeletLagMax else { return nil }
+        return "\(pair): the kubelet may be \(Self.kubeletLagMax) minor versions behind at most; upgrade it first"
+    }
+
+    /// The reasons why a control plane may not go from one version to another.
+    /// - Parameters:
+    ///   - controlPlanes: the versions of the other control planes, by name.
+    ///   - workers: those of the workers.
+    static func objections(from old: Int, to new: Int, controlPlanes: [String: Int], workers: [String: Int]) -> [String]
+    {
+        let skip = "v1.\(old) to v1.\(new) skips a minor version: go through each in turn"
+        let apart = controlPlanes.filter { abs($0.value - new) > 1 }.map {
+            "\($0.key): API servers of v1.\($0.value) and v1.\(new) are more than one minor version apart"
+        }
+        let kubelets = workers.compactMap { name, version in
+            Self.objection(kubelet: version, server: new).map { "\(name): \($0)" }
+        }
+        return (abs(new - old) > 1 ? [skip] : []) + (apart + kubelets).sorted()
+    }
+}

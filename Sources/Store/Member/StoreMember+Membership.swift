@@ -1,0 +1,47 @@
+internal import Raft
+package import Wire
+
+// The membership as the process that embeds a member sees and changes it. Changes are passed on to the leader.
+extension StoreMember {
+    /// The members as far as this one has applied the log, by ascending ID.
+    package var members: [Etcd.Member] { self.book.members }
+
+    /// True while this member is the Raft leader.
+    package var isLeader: Bool { self.status.now.isLeader }
+
+    /// Makes this member a voter if it is a learner, and gives it these peer URLs. Needs a quorum; throws
+    /// `learnerNotReady` until it has caught up.
+    package func becomeVoter(peerURLs: [String]) async throws {
+        try await self.linearize()
+        guard let own = self.book.member(NodeID(self.memberID)) else { return }
+        let service = EtcdClusterService(member: self)
+        if own.peerURLs != peerURLs {
+            let request = Etcd.MemberUpdateRequest { ($0.id, $0.peerURLs) = (own.id, peerURLs) }
+            _ = try await self.asLeader(StorePeer.PeerService.updateMember, request: request) {
+                try await service.update(request)
+            }
+        }
+        guard own.isLearner else { return }
+        let request = Etcd.MemberPromoteRequest { $0.id = own.id }
+        _ = try await self.asLeader(StorePeer.PeerService.promoteMember, request: request) {
+            try await service.promote(request)
+        }
+    }
+
+    /// Removes another member; only the leader can.
+    package func removeMember(id: UInt64) async throws { _ = try await self.change(.remove(NodeID(id))) }
+
+    /// True if another member answers at its peer URL.
+    package func reaches(memberID id: UInt64) async -> Bool {
+        let peer = self.network?.peer(NodeID(id))
+        return (try? await peer?.call(StorePeer.PeerService.members, Etcd.MemberListRequest())) != nil
+    }
+
+    /// Hands leadership to another voter, so that this member's end costs the others no election timeout. Best effort.
+    package func resign() async {
+        for other in self.members where other.id != self.memberID && !other.isLearner {
+            guard self.isLeader else { return }
+            try? await self.transferLeadership(to: NodeID(other.id))
+        }
+    }
+}

@@ -1,0 +1,113 @@
+internal import NIOCore
+internal import NIOPosix
+internal import Synchronization
+
+/// A TCP proxy: passes each connection on to the first of several servers that accepts it. TLS stays end to end.
+///
+/// State: `Mutex`; a connection and its counterpart share an event loop.
+package final class TCPRelay: Sendable {
+    /// A server's host and port.
+    package struct Target: Hashable, Sendable {
+        package let host: String
+        package let port: Int
+
+        /// A server at an IP address or a DNS name.
+        package init(host: String, port: Int) {
+            self.host = host
+            self.port = port
+        }
+    }
+
+    private static let connectTimeout = TimeAmount.seconds(1)
+
+    private let targets: @Sendable () -> [Target]
+    private let upstreams = Mutex<[ObjectIdentifier: (channel: any Channel, target: Target)]>([:])
+
+    /// - Parameter targets: the servers in the order in which they are tried; called for each connection.
+    package init(targets: @escaping @Sendable () -> [Target]) {
+        self.targets = targets
+    }
+
+    /// The servers to which connections are open.
+    package var connected: Set<Target> { self.upstreams.withLock { Set($0.values.map(\.target)) } }
+
+    /// Closes the connections to a server, so that their clients come again.
+    package func disconnect(from target: Target) {
+        for upstream in self.upstreams.withLock(\.values) where upstream.target == target {
+            upstream.channel.close(promise: nil)
+        }
+    }
+
+    /// Listens until cancelled, and then closes all connections.
+    /// - Parameter didBind: called with the port once connections are accepted.
+    package func run(host: String, port: Int, didBind: @Sendable (Int) -> Void) async throws {
+        let listener: any Channel
+        do {
+            listener = try await ServerBootstrap(group: TransportLoops.shared)
+                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+                .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
+                .childChannelOption(.autoRead, value: false)
+                .childChannelInitializer { self.connect($0, to: self.targets()[...]) }
+                .bind(host: host, port: port).get()
+        } catch {
+            throw TransportError.listening(at: .tcp(host: host, port: port), error)
+        }
+        didBind(listener.localAddress?.port ?? port)
+        defer { for target in self.connected { self.disconnect(from: target) } }
+        try await withTaskCancellationHandler {
+            try await listener.closeFuture.get()
+        } onCancel: {
+            listener.close(promise: nil)
+        }
+    }
+
+    private func connect(_ client: any Channel, to targets: ArraySlice<Target>) -> EventLoopFuture<Void> {
+        let loop = client.eventLoop
+        guard let target = targets.first else {
+            return loop.makeFailedFuture(TransportError(.connectFailed, "relay a connection: no server accepts it"))
+        }
+        return ClientBootstrap(group: loop).connectTimeout(Self.connectTimeout)
+            .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+            .channelOption(.autoRead, value: false)
+            .connect(toHost: target.host, port: target.port)
+            .flatMapThrowing { try self.join(client, to: $0, of: target) }
+            .flatMapError { _ in self.connect(client, to: targets.dropFirst()) }
+    }
+
+    private func join(_ client: any Channel, to server: any Channel, of target: Target) throws {
+        let key = ObjectIdentifier(server)
+        self.upstreams.withLock { $0[key] = (server, target) }
+        server.closeFuture.whenComplete { _ in self.upstreams.withLock { $0[key] = nil } }
+        for (near, far) in [(client, server), (server, client)] {
+            near.closeFuture.whenComplete { _ in
+                // What was written before goes out first.
+                far.writeAndFlush(ByteBuffer()).whenComplete { _ in far.close(promise: nil) }
+            }
+            try near.pipeline.syncOperations.addHandler(Forwarder(to: far))
+            try near.syncOptions?.setOption(.autoRead, value: true)
+        }
+    }
+}
+
+extension TCPRelay {
+    /// Writes what one channel reads to another, and lets that one read only while this one is writable.
+    private final class Forwarder: ChannelInboundHandler {
+        typealias InboundIn = ByteBuffer
+
+        private let far: any Channel
+
+        init(to far: any Channel) { self.far = far }
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+            self.far.write(Self.unwrapInboundIn(data), promise: nil)
+        }
+
+        func channelReadComplete(context: ChannelHandlerContext) { self.far.flush() }
+
+        func channelWritabilityChanged(context: ChannelHandlerContext) {
+            try? self.far.syncOptions?.setOption(.autoRead, value: context.channel.isWritable)
+        }
+
+        func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
+    }
+}

@@ -1,0 +1,54 @@
+#!/bin/bash
+# `make bench-cluster`: what a cluster of several nodes costs and how fast it heals, in namespaces of this machine.
+# Usage: cluster.sh MARTLET [NODES], where NODES workers join at once in the last row.
+set -uo pipefail
+export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3
+[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
+M=$(realpath "$1") many=${2:-100} D=$(mktemp -d)
+F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
+export KUBECONFIG=$D/kubeconfig
+. "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
+until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; return 1; }
+reset() { $M reset --force $F >/dev/null; }
+trap 'reset; rm -rf $D' EXIT
+trap exit INT TERM
+ip link set lo up
+
+row() { printf '%-58s %s\n' "$1" "$2"; }
+up() { $M up $F "$@" > $D/up 2>&1 || { tail $D/up >&2; exit 1; }; }
+timed() { local name=$1 start=$(milliseconds); shift; "$@"; row "$name" "$(($(milliseconds) - start)) ms"; }
+
+timed "up --nodes 3, to three Ready nodes" up --nodes 3 --network-backend routes
+timed "a fourth node joins, to Ready" up --nodes 4
+row "a worker's anonymous memory" "$(awk '/^RssAnon/ { print int($2 / 1024) }' /proc/$(process_of node-4)/status) MiB"
+
+# The host's iperf3 and ping, in the network namespaces of two pods or of their nodes.
+up --sample
+${M%martlet}mctl scale deployment hello --replicas 8 >/dev/null; ${M%martlet}mctl rollout status deployment hello >/dev/null
+in_pod() { local name=$1; shift; node exec $name -- nsenter --net=$(ls -d $D/state/nodes/$name/netns/* | head -n 1) "$@"; }
+in_node() { local name=$1; shift; node exec $name -- "$@"; }
+for place in node pod; do
+    target=$(in_$place node-3 ip -br -4 address show eth0 | awk -F '[ /]+' '{ print $3 }')
+    in_$place node-3 iperf3 --server --one-off --daemon
+    until_true eval "in_$place node-3 ss -ltn | grep -q 5201"
+    rate=$(in_$place node-2 iperf3 --client $target --time 3 --json | jq '.end.sum_received.bits_per_second / 1e8 | floor / 10')
+    time=$(in_$place node-2 ping -q -f -c 20000 $target | awk -F / '/^rtt/ { print $5 * 1000 }')
+    row "$place to $place across nodes, by routes" "$rate Gbit/s, $time µs a round trip"
+done
+reset
+
+up --nodes 3 --control-planes 3
+SERVER=https://172.30.0.2:6443 PATIENCE=0.5
+for fault in kill pause cut; do
+    for round in 1 2 3; do
+        until_true leader; victim=$(leader); begin_load
+        fault_$fault $victim; writes_go_on; writes_go_on; until_true node start $victim
+        end_load > $D/verdict
+        gap=$(awk 'NR > 1 && $2 - last > gap { gap = $2 - last } { last = $2 } END { print gap }' $D/load.acknowledged)
+        row "longest pause in writes, the store's leader hit by: $fault" "$gap ms; $(cat $D/verdict)"
+    done
+done
+reset
+
+up --nodes 1
+timed "$many workers join at once, to all Ready" up --nodes $((many + 1))

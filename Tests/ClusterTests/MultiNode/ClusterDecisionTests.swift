@@ -1,0 +1,112 @@
+import Core
+import Identity
+import Testing
+
+@testable import Bootstrap
+
+/// The decisions of `init`, `join`, `upgrade`, `backup` and `certs` that need no machine.
+struct ClusterDecisionTests {
+    private static let now = ClusterAuthority.clockStart
+
+    @Test func kubeadmsFileBecomesFlagsAndWarnings() throws {
+        let yaml = """
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: InitConfiguration
+            localAPIEndpoint: {advertiseAddress: 192.0.2.1, bindPort: 7443}
+            nodeRegistration: {criSocket: "unix:///run/other.sock", taints: null, name: ""}
+            bootstrapTokens: [{ttl: 1h}, {ttl: 2h}]
+            skipPhases: [mark-control-plane]
+            ---
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: ClusterConfiguration
+            apiServer: {certSANs: [a.example, 192.0.2.9]}
+            proxy: {disabled: true}
+            dns: {}
+            """
+        let file = try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .initialization)
+        #expect(
+            file.flags == [
+                "--node-ip": "192.0.2.1", "--secure-port": "7443", "--token-ttl": "1h",
+                "--apiserver-cert-extra-sans": "a.example,192.0.2.9",
+                "--skip-phases": "addon/kube-proxy,mark-control-plane",
+            ]
+        )
+        #expect(
+            Set(file.ignored) == [
+                "InitConfiguration.nodeRegistration.criSocket", "InitConfiguration.bootstrapTokens[1].ttl",
+            ]
+        )
+        #expect(try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .join).flags.isEmpty)
+    }
+
+    @Test(arguments: ["kind: InitConfiguration", "{apiVersion: kubeadm.k8s.io/v1beta2, kind: InitConfiguration}", "[]"])
+    func otherFilesAreRefused(yaml: String) {
+        #expect(throws: BootstrapError.self) { try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .initialization) }
+    }
+
+    @Test(arguments: [(32, 32, true), (29, 32, true), (28, 32, false), (33, 32, false)])
+    func kubeletsMayLagThreeVersions(kubelet: Int, server: Int, isAllowed: Bool) {
+        #expect((VersionSkew.objection(kubelet: kubelet, server: server) == nil) == isAllowed)
+    }
+
+    @Test func aControlPlaneMindsAllOtherNodes() {
+        func refusers(to new: Int) -> [Substring] {
+            VersionSkew.objections(from: 32, to: new, controlPlanes: ["a": 31], workers: ["old": 29, "new": 32])
+                .map { $0.prefix { $0 != ":" } }
+        }
+        #expect(refusers(to: 32) == [])
+        #expect(refusers(to: 33) == ["a", "old"])
+        #expect(refusers(to: 31) == ["new"])
+        #expect(refusers(to: 30) == ["v1.32 to v1.30 skips a minor version", "new"])
+        #expect(VersionSkew.minor(in: ProgramVersion.text) == 32)
+    }
+
+    @Test func anUpgradeForcesNoNewCluster() {
+        let line = "martlet\0up\0--audit-log-path\0\0--force-new-cluster\0--ready-descriptor\03\0-v\0"
+        #expect(NodeUpgrade.lasting(Array(line.utf8)) == ["up", "--audit-log-path", "", "-v"])
+    }
+
+    @Test func aMemberDepartsOnlyAfterAnUnbrokenSilence() {
+        var departures = MemberDepartures()
+        #expect(departures.departed(of: [1, 2], now: Self.now) == [])
+        #expect(departures.departed(of: [1], now: Self.now + .seconds(14)) == [])
+        #expect(departures.departed(of: [1, 2], now: Self.now + .seconds(15)) == [1])
+    }
+
+    @Test func retentionSeesOnlyANodesOwnBackups() {
+        let names = [
+            "martlet-a-100.tar", "martlet-a-99.tar", "martlet-a-2-50.tar", "martlet-a-98.tar.partial", "x.tar",
+        ]
+        #expect(BackupSchedule.backups(among: names, node: "a").map(\.seconds) == [99, 100])
+        #expect(BackupSchedule.backups(among: names, node: "a-2").map(\.seconds) == [50])
+    }
+
+    @Test func aNewAuthorityIsTrustedBeforeItSigns() throws {
+        let old = try CertificateAuthority(commonName: "old", now: Self.now)
+        let original = ["ca.crt": old.certificatePEM, "ca.key": old.privateKeyPEM]
+        var files = original
+        func advance() throws -> (stage: KeyRotation.Stage, trusted: Int, oldSigns: Bool) {
+            let stage = try KeyRotation.advance(&files, now: Self.now)
+            let bundle = try #require(files["ca.crt"])
+            let signer = try CertificateAuthority(certificatePEM: bundle, privateKeyPEM: #require(files["ca.key"]))
+            let issued = try signer.issue(.init(commonName: "a", usages: [.client]), now: Self.now).certificatePEM
+            let oldSigns = try PublicKeyPin.all(in: old.certificatePEM)[0].hasSigned(issued)
+            return (stage, try PublicKeyPin.all(in: bundle).count, oldSigns)
+        }
+        #expect(try advance() == (.trust, 2, true))
+        #expect(try advance() == (.sign, 2, false))
+        #expect(try advance() == (.retire, 1, false))
+        #expect(Set(files.keys) == Set(original.keys))
+    }
+
+    @Test func sealedKeysOpenOnlyUnchangedAndWithTheirKey() throws {
+        let key = CertificateKey()
+        var sealed = try key.seal("secret")
+        #expect(CertificateKey(key.text)?.open(sealed) == "secret")
+        #expect(CertificateKey().open(sealed) == nil)
+        sealed[14] ^= 1
+        #expect(key.open(sealed) == nil)
+        #expect(key.open([]) == nil)
+        #expect(CertificateKey(String(key.text.dropLast()) + "g") == nil)
+    }
+}

@@ -1,0 +1,155 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Clusters of `martlet up --nodes` that lose control planes, change their program and their keys, and are restored.
+struct HighAvailabilityTests {
+    private static let canRun =
+        IsolatedMachine.hasKubectl && ["jq", "etcdctl", "pgrep"].allSatisfy(IsolatedMachine.has)
+    private static let unharmed = "lost 0, stale 0, unwatched 0, watched twice 0"
+
+    private static func run(_ script: String) throws -> [String: String] {
+        let functions = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "local-cluster.sh").path
+        let prelude = """
+            . \(functions)
+            pods() { k get pods -o jsonpath='{range .items[*]}{.metadata.uid} {..restartCount}{"\\n"}{end}'; }
+            error() { "$@" 2>&1 | sed -nE 's/^Error: //p' | sed 's/[:;] .*//'; }
+            prints() { local text=$1; shift; [ "$("$@")" = "$text" ]; }
+
+            """
+        return try IsolatedMachine.run(prelude + script)
+    }
+
+    /// Each fault hits the store's leader, which holds the virtual IP; in the long form each control plane in turn.
+    @Test(.enabled(if: Self.canRun)) func controlPlanesFailUnderLoad() throws {
+        let victims = LongTests.areWanted ? "node-1 node-2 node-3" : "$(eventually leader)"
+        let output = try Self.run(
+            #"""
+            $M up $F --nodes 4 --control-planes 3 --sample > $D/up 2>&1 || { cat $D/up; exit; }
+            echo "== members"; eventually members_at node-3
+            echo "== faults"
+            before=$(pods); SERVER=https://172.30.0.2:6443; begin_load
+            # As the worker's own components ask: through its balancer.
+            worker() {
+                node exec node-4 -- kubectl --kubeconfig $D/data/nodes/node-4/pki/kubelet.conf --request-timeout 2s \
+                    get node node-4 -o name
+            }
+            for fault in kill pause cut; do
+                for victim in \#(victims); do
+                    fault_$fault $victim; writes_go_on
+                    until_true worker || echo "the worker is cut off by $fault of $victim"
+                    until_true node start $victim || echo "$victim is not back after $fault"
+                    writes_go_on
+                done
+            done
+            end_load
+            echo "== pods"; diff <(echo "$before") <(pods) && echo same
+            echo "== left"
+            error at node-1 recover
+            at node-3 leave | tail -n 1; eventually members_at node-1
+            at node-4 leave | tail -n 1; eventually kubectl get nodes -o name
+            echo "== recovered"
+            k create configmap last >/dev/null
+            node stop node-2; at node-1 recover | grep -E 'only member|the members|delete node'
+            members_at node-1; eventually kubectl get configmap last -o name
+            echo "== reset"
+            $M reset $F | tail -n 1; ip -br link | cut -d ' ' -f 1 | sort | xargs; nft list tables; pgrep -c -f $D/data
+            """#
+        )
+        let expected = [
+            "members": "node-1 voter\nnode-2 voter\nnode-3 voter",
+            "faults": Self.unharmed,
+            "pods": "same",
+            "left": """
+            the store has a quorum, so nothing was changed
+            Nothing of the cluster is left.
+            node-1 voter
+            node-2 voter
+            Nothing of the cluster is left.
+            node/node-1
+            node/node-2
+            """,
+            "recovered": """
+            node-1 becomes the store's only member. This loses:
+              the members node-2, which must stay off until `martlet reset` has run on them
+            To have their pods replaced now: kubectl delete node node-2
+            node-1 voter
+            configmap/last
+            """,
+            "reset": "Nothing of the cluster is left.\nlo up0@up1 up1@up0\n0",
+        ]
+        KubectlScript.compare(output, expected)
+    }
+
+    @Test(.enabled(if: Self.canRun)) func upgradesKeepPodsAndBackupsBringAllBack() throws {
+        let output = try Self.run(
+            #"""
+            $M up $F --detach --sample >/dev/null; k create secret generic key --from-literal=a=b >/dev/null
+            mkdir $D/new; cp $M ${M%martlet}containerd-shim-martlet-v1 $D/new
+            fake() { printf '#!/bin/sh\necho "martlet 9 (Kubernetes v1.%s)"' $1 > $D/fake; chmod +x $D/fake; }
+            runs() { readlink /proc/$(cat $D/state/martlet.pid)/exe; }
+            before=$(pods); SERVER=https://127.0.0.1:6443 PKI=$D/data/pki PATIENCE=60; begin_load
+            echo "== upgraded"
+            $D/new/martlet upgrade apply --data-dir $D/data > $D/upgrade 2>&1 || cat $D/upgrade
+            writes_go_on; runs | sed "s,$D,,"
+            echo "== refused"
+            fake 34; $M upgrade apply $D/fake --data-dir $D/data 2>&1 | tail -n 1
+            echo "== rolled back"
+            fake 32; rm $D/new/martlet; error $M upgrade apply $D/fake --data-dir $D/data
+            writes_go_on; runs | sed "s,$D,,"
+            echo "== load"; end_load
+            echo "== pods"; diff <(echo "$before") <(pods) && echo same
+            echo "== damaged"
+            $M backup $D/backup.tar --data-dir $D/data >/dev/null; cp -a $D/data/images $D; $M reset $F >/dev/null
+            tar -xf $D/backup.tar -C $D/new; (cd $D/new; sha256sum --quiet -c SHA256SUMS)
+            head -c -20000 $D/backup.tar > $D/cut.tar; error $M restore $D/cut.tar $F | sed "s,$D,,"
+            echo "== restored"
+            cp -a $D/images $D/data; ip address flush up0; ip address add 192.0.2.9/24 dev up0
+            $M restore $D/backup.tar $F --node-name other > $D/restore 2>&1 || cat $D/restore
+            $(tail -n 1 $D/restore) >/dev/null; k delete pods --all --force >/dev/null
+            k get secret key -o jsonpath='{.data.a}{"\n"}'; api '' | jq -r '.items[].metadata.name' | missing
+            api '?watch=1&resourceVersion=100000' | jq -r .object.code
+            running() { k get pods -o jsonpath='{..spec.nodeName} {..phase}'; }
+            until_true prints 'other other other Running Running Running' running; running
+            """#
+        )
+        let expected = [
+            "upgraded": "/new/martlet",
+            "refused": "  - v1.32 to v1.34 skips a minor version: go through each in turn",
+            "rolled back": "the upgrade was rolled back\n/data/before-upgrade/martlet",
+            "load": Self.unharmed,
+            "pods": "same",
+            "damaged": "/cut.tar is damaged, or no backup",
+            "restored": "Yg==\n410\nother other other Running Running Running",
+        ]
+        KubectlScript.compare(output, expected)
+    }
+
+    @Test(.enabled(if: Self.canRun && LongTests.areWanted)) func keysAreRotatedOnAllNodes() throws {
+        let output = try Self.run(
+            #"""
+            $M up $F --nodes 4 --control-planes 3 --sample > $D/up 2>&1 || { cat $D/up; exit; }
+            k create secret generic key --from-literal=a=b >/dev/null; before=$(pods); cp $KUBECONFIG $D/old
+            echo "== secrets"
+            at node-2 secrets rotate | grep -c 'new primary key'
+            cat $D/data/nodes/*/pki/encryption.yaml | grep 'name: key' | sort | uniq -c | awk '{ print $1 }' | xargs
+            for name in node-1 node-2 node-3; do
+                k -s https://$(address_of $name):6443 get secret key -o jsonpath='{.data.a}{"\n"}'
+            done
+            echo "== stages"
+            for name in node-1 node-2 node-3; do at $name certs rotate-ca | cut -d : -f 1; done
+            echo "== rotated"
+            $M up $F >/dev/null
+            for pod in $(k get pods -o name); do eventually kubectl exec $pod -- echo reached; done
+            diff <(echo "$before") <(pods) && echo same
+            k --kubeconfig $D/old --insecure-skip-tls-verify get nodes | grep -c 'must be logged in'
+            """#
+        )
+        let expected = [
+            "secrets": "1\n3 3\nYg==\nYg==\nYg==",
+            "stages": "Stage 1 of 3\nStage 2 of 3\nStage 3 of 3",
+            "rotated": "reached\nreached\nreached\nsame\n1",
+        ]
+        KubectlScript.compare(output, expected)
+    }
+}
