@@ -58,6 +58,9 @@ struct JoinCommand: AsyncParsableCommand {
             try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
         }
         let isKnown = try self.hasJoinedBefore(own, info)
+        if try await self.isRunningAlready(own, logger: logger) {
+            return console.line("This node has joined already and is ready; nothing to do.")
+        }
         let client = endpoint.client(trust: .authorities(pem: info.authorityPEM), token: token)
         let invitation = try await KubernetesClient.with(client, logger: logger) { [own] client in
             try await Self.checkIsFree(own, isKnown: isKnown, client: client)
@@ -76,12 +79,15 @@ struct JoinCommand: AsyncParsableCommand {
         guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
             return
         }
-        // From here on `martlet up` makes no new cluster on this machine.
-        try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
         let layout = ClusterLayout(options)
-        if let keys = invitation.keys, let url = invitation.configuration.storeURL {
-            try await console.step("store member") { try await Self.joinStore(at: url, with: keys, options, logger) }
-        } else {
+        try await ProcessLock.holding(path: layout.pidFile) {
+            // From here on `martlet up` makes no new cluster on this machine.
+            try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
+            if let keys = invitation.keys, let url = invitation.configuration.storeURL {
+                return try await console.step("store member") {
+                    try await Self.joinStore(at: url, with: keys, as: options, logger: logger)
+                }
+            }
             try layout.apiServers.write([])
             try await console.step("TLS bootstrap") {
                 try await WorkerIdentity(options: options, logger: logger)
@@ -118,8 +124,8 @@ struct JoinCommand: AsyncParsableCommand {
     private static func joinStore(
         at url: String,
         with keys: SharedKeys,
-        _ options: ClusterOptions,
-        _ logger: Logger
+        as options: ClusterOptions,
+        logger: Logger
     ) async throws {
         try keys.write(to: ClusterLayout(options).pki)
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
@@ -128,7 +134,7 @@ struct JoinCommand: AsyncParsableCommand {
         }
     }
 
-    /// True if this machine has been in this cluster under its name. Throws if it is in another one, or runs.
+    /// True if this machine has been in this cluster under its name. Throws if it is in another one.
     private func hasJoinedBefore(_ own: ClusterOptions, _ info: ClusterInfo) throws -> Bool {
         let layout = ClusterLayout(own)
         let former =
@@ -144,13 +150,23 @@ struct JoinCommand: AsyncParsableCommand {
         guard self.controlPlane || !layout.hasStore else {
             throw BootstrapError(.badOption, "this machine is a control plane: run `martlet leave` first")
         }
-        guard ProcessLock.holder(path: layout.pidFile) == nil else {
-            throw BootstrapError(
-                .badOption,
-                "this node has joined already: `martlet up` says whether it is ready; to join anew, run `martlet stop` first"
-            )
-        }
         return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
+    }
+
+    /// True if an earlier join has started the node, once that is ready; throws if it is not, or is of another kind.
+    private func isRunningAlready(_ own: ClusterOptions, logger: Logger) async throws -> Bool {
+        guard let process = ProcessLock.holder(path: ClusterLayout(own).pidFile) else { return false }
+        let installed = try InstalledNode.options(in: own.dataDirectory)
+        let remedy = "to join anew, run `martlet stop` first"
+        guard installed.isWorker != self.controlPlane, installed.nodeName == own.nodeName else {
+            throw BootstrapError(.badOption, "this machine runs the node \(installed.nodeName) already: \(remedy)")
+        }
+        do {
+            return try await RunningCluster(options: installed, process: process, logger: logger)
+                .becomesReady(arguments: [])
+        } catch {
+            throw BootstrapError(.notReady, "\(error); \(remedy)")
+        }
     }
 
     /// Throws if another node has this one's name or address.

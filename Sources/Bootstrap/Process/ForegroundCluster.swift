@@ -13,9 +13,10 @@ struct ForegroundCluster {
 
     func run() async throws {
         let layout = ClusterLayout(self.options)
-        guard let lock = try ProcessLock(path: layout.pidFile) else {
-            throw BootstrapError(.process, "another process has begun to run this cluster")
-        }
+        try await ProcessLock.holding(path: layout.pidFile) { try await self.serve(layout) }
+    }
+
+    private func serve(_ layout: ClusterLayout) async throws {
         OOMProtection.apply()
         SystemCgroup.join(self.options.systemCgroupName)
         let isWorker = self.options.isWorker
@@ -41,7 +42,6 @@ struct ForegroundCluster {
             }
         }
         self.console.line("Stopped. Containers go on running; `martlet stop --all` stops them.")
-        withExtendedLifetime(lock) {}
     }
 
     private func runNode(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {

@@ -33,6 +33,15 @@ package struct ProcessLock: ~Copyable {
         close(self.descriptor)
     }
 
+    /// Runs `body` while no process can start the node; throws if one has.
+    static func holding(path: String, _ body: () async throws -> Void) async throws {
+        guard let lock = try ProcessLock(path: path) else {
+            throw BootstrapError(.process, "another process has begun to run this cluster")
+        }
+        try await body()
+        withExtendedLifetime(lock) {}
+    }
+
     /// Ends the lock holder, if there is one, and returns once it has let go.
     static func endHolder(path: String) async throws {
         guard let process = Self.holder(path: path) else { return }
