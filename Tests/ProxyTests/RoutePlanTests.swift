@@ -7,11 +7,15 @@ import Wire
 
 struct RoutePlanTests {
     /// The plan of a node at 192.0.2.1/24 with 10.244.0.0/24, for one other node.
-    private func plan(_ backend: PodRouter.Backend, podCIDR: String = "10.244.1.0/24", at address: String) throws
-        -> RoutePlan
-    {
+    private func plan(
+        _ backend: PodRouter.Backend,
+        podCIDR: String = "10.244.1.0/24",
+        at address: String,
+        key: String? = nil
+    ) throws -> RoutePlan {
         var node = CoreV1.Node()
         node.metadata.name = "other"
+        node.metadata.annotations[PodRouter.publicKeyAnnotation] = key
         node.spec.podCIDR = podCIDR
         node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
         let configuration = PodRouter.Configuration(
@@ -34,6 +38,14 @@ struct RoutePlanTests {
     @Test(arguments: ["", "0.0.0.0/0", "203.0.113.0/24", "10.244.0.0/24", "10.244.0.128/25", "fd00::/64"])
     func aNodeCannotClaimForeignAddresses(podCIDR: String) throws {
         #expect(try self.plan(.auto, podCIDR: podCIDR, at: "192.0.2.2") == RoutePlan())
+    }
+
+    @Test func nothingLeavesUnencryptedForANodeWithoutAKey() throws {
+        let key = Base64.encode([UInt8](repeating: 1, count: 32))
+        #expect(try self.plan(.wireguard, at: "192.0.2.2", key: key).peers.keys.sorted() == [key])
+        let plan = try self.plan(.wireguard, at: "192.0.2.2", key: key + "\nAllowedIPs=0.0.0.0/0")
+        #expect(plan.peers.isEmpty)
+        #expect(plan.routes.values.map(\.isTunnelled) == [true])
     }
 
     @Test func aNodeThatMovesChangesOneEntry() throws {

@@ -28,6 +28,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var networkList: String { "\(self.networkConfiguration)/10-martlet.conflist" }
     /// A worker's kubeconfig, which names its client certificate.
     var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
+    /// The node's private key for an encrypted pod network.
+    var wireGuardKey: String { "\(self.pki)/wireguard.key" }
     /// The API servers that a worker knew last.
     var apiServers: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/api-servers") }
     /// The other members that a control plane's store knew last, each as its name and its client URL.

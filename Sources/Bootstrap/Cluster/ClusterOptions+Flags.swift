@@ -31,8 +31,8 @@ extension ClusterOptions {
             "--terminated-pod-gc-threshold": "\(self.terminatedPodThreshold)",
             "--feature-gates": features.joined(separator: ","),
         ]
-        if let endpoint = self.endpoint {
-            flags["--control-plane-endpoint"] = endpoint.description
+        if self.endpoint != nil || self.localNodes != nil {
+            flags["--control-plane-endpoint"] = self.endpoint?.description ?? ""
             flags["--network-backend"] = self.networkBackend.rawValue
             flags["--control-plane-vip"] = self.virtualIP?.description ?? ""
             flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")

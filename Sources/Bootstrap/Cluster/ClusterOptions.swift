@@ -128,8 +128,8 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The name of the pods' bridge; interface names have 15 bytes at most.
     package var bridgeName: String { String(("martlet" + self.suffix).prefix(15)) }
 
-    /// The name of the VXLAN device.
-    var tunnelName: String { "mvxlan" + self.suffix }
+    /// The name of the VXLAN or WireGuard device.
+    var tunnelName: String { "mtunnel" + self.suffix }
 
     /// The control group above all pods.
     package var cgroupName: String { "martlet" + self.suffix }

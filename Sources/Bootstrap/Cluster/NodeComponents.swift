@@ -1,6 +1,7 @@
 internal import Core
 internal import DNS
 internal import DNSMessages
+internal import Identity
 internal import Kubelet
 internal import KubernetesClient
 internal import Linux
@@ -105,13 +106,16 @@ struct NodeComponents: Sendable {
         guard let address = IPAddress(self.options.nodeAddress) else {
             throw BootstrapError(.badOption, "--node-ip \(self.options.nodeAddress) is no IPv4 address")
         }
-        let configuration = PodRouter.Configuration(
+        var configuration = PodRouter.Configuration(
             backend: self.options.networkBackend,
             nodeAddress: address,
             podRange: self.options.podRange,
             nodePodRange: self.options.nodePodRange,
             tunnel: self.options.tunnelName
         )
+        if self.options.networkBackend == .wireguard {
+            configuration.wireGuardKey = try WireGuardKey(path: self.layout.wireGuardKey).privateKey
+        }
         let logger = self.logger.of("pod-router")
         try await PodRouter(configuration, client: self.client(.proxy), clock: self.clock, logger: logger)
             .run(seed: .random(in: 0...UInt64.max))

@@ -1,7 +1,9 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Proxy
 internal import Wire
 
 /// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
@@ -76,7 +78,12 @@ struct NodeRegistration: Sendable {
         let isMarked = !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
         let labels =
             isMarked && node.metadata.labels[Self.controlPlaneLabel] == nil ? [Self.controlPlaneLabel: ""] : [:]
-        let annotations = self.annotations().filter { node.metadata.annotations[$0.key] != $0.value }
+        var annotations = self.annotations()
+        if self.options.networkBackend == .wireguard {
+            let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
+            annotations[PodRouter.publicKeyAnnotation] = key.publicKey
+        }
+        annotations = annotations.filter { node.metadata.annotations[$0.key] != $0.value }
         guard !labels.isEmpty || !annotations.isEmpty else { return }
         try await self.client.mark(node: node.metadata.name, labels: labels, annotations: annotations)
     }

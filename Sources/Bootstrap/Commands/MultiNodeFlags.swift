@@ -13,17 +13,18 @@ struct MultiNodeFlags: ParsableArguments {
     var apiserverCertExtraSans = ""
     @Option(
         help: """
-            Pod network between nodes: routes (one link), vxlan (UDP port 8472), auto (routes where possible), or none \
-            (a CNI provider of your own, configured in /etc/cni/net.d).
+            Pod network between nodes: routes (one link), vxlan (UDP port 8472), auto (routes where possible), \
+            wireguard (UDP port 51820), or none (a CNI provider of your own, configured in /etc/cni/net.d).
             """,
         transform: { text in
             guard let backend = PodRouter.Backend(rawValue: text) else {
-                throw ValidationError("use auto, routes, vxlan or none")
+                throw ValidationError("use auto, routes, vxlan, wireguard or none")
             }
             return backend
         }
     )
     var networkBackend = PodRouter.Backend.auto
+    @Flag(help: "Encrypt the pod network between nodes: --network-backend wireguard.") var networkEncryption = false
     @Option(help: "Phases to skip, separated by commas: \(Self.phaseNames).")
     var skipPhases = ""
 
@@ -31,7 +32,10 @@ struct MultiNodeFlags: ParsableArguments {
 
     func apply(to options: inout ClusterOptions) throws {
         options.endpoint = self.controlPlaneEndpoint
-        options.networkBackend = self.networkBackend
+        guard !self.networkEncryption || [.auto, .wireguard].contains(self.networkBackend) else {
+            throw BootstrapError(.badOption, "--network-backend \(self.networkBackend.rawValue) cannot be encrypted")
+        }
+        options.networkBackend = self.networkEncryption ? .wireguard : self.networkBackend
         options.virtualIP = try self.controlPlaneVip.map { text in
             guard let address = IPAddress(text), address.isIPv4, address.isGlobalUnicast, text != options.nodeAddress
             else { throw BootstrapError(.badOption, "--control-plane-vip \(text) is not a free IPv4 address") }

@@ -65,7 +65,7 @@ struct LocalCluster: Sendable {
 
     private func node(_ number: Int) -> LocalNode {
         var options = self.options
-        options.localNodes = nil
+        (options.localNodes, options.endpoint) = (nil, nil)
         options.nodeName = "node-\(number)"
         options.nodeAddress = self.shape.address(10 + number)
         options.dataDirectory += "/nodes/\(options.nodeName)"
@@ -94,7 +94,9 @@ struct LocalCluster: Sendable {
             if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
         }
         if !first.isSetUp {
-            let flags = first.options.flags.merging(["--control-plane-vip": self.virtualIP ?? ""]) { _, new in new }
+            var flags = self.options.flags.filter { self.shape.flags[$0.key] == nil }
+            flags.merge(first.options.flags) { _, own in own }
+            flags["--control-plane-vip"] = self.virtualIP
             _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
         }
         try await self.join(fresh.filter { $0.name != first.name }, console: console)

@@ -77,7 +77,14 @@ struct Preflight {
             return layout.runtimeConfiguration.missingPrograms(cgroups)
         case .hostname:
             return NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
-        case .kernel: return await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+        case .kernel:
+            var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+            if self.options.networkBackend == .wireguard, self.options.localNodes == nil,
+                let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
+            {
+                problems.append("the pod network cannot be encrypted: \(problem)")
+            }
+            return problems
         // Local nodes have ports of their own.
         case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
         case .diskSpace:

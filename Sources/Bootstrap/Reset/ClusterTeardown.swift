@@ -102,7 +102,8 @@ struct ClusterTeardown {
     private func removeLinks() async throws {
         try await PodBridge(options: self.options).remove()
         let flags = self.plan.parts.first?.marker.flags ?? [:]
-        guard flags["--control-plane-endpoint"] != nil, let range = flags["--pod-cidr"].flatMap({ CIDR($0) }) else {
+        guard flags["--control-plane-endpoint"]?.isEmpty == false, let range = flags["--pod-cidr"].flatMap({ CIDR($0) })
+        else {
             return
         }
         try await PodRouter.remove(podRange: range, tunnel: self.options.tunnelName)

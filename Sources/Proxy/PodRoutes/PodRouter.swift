@@ -15,14 +15,25 @@ package struct PodRouter: Sendable {
         case routes
         /// VXLAN only, for networks that drop packets with foreign addresses.
         case vxlan
+        /// WireGuard only, which encrypts and authenticates.
+        case wireguard
         /// None of Martlet's: the pod network is left to a CNI provider such as flannel, Calico or Cilium.
         case external = "none"
 
         /// The MTU for the pods of the node with this address; nil when no link has the address.
         package func podMTU(nodeAddress: String) throws -> Int? {
             let link = try HostLinks().link(withAddress: nodeAddress)
+            return link.map { $0.mtu - self.overheadBytes }
+        }
+
+        private var overheadBytes: Int {
+            switch self {
+            case .routes, .external: 0
             // Outer IPv4, UDP and VXLAN headers, and the inner Ethernet header (RFC 7348 §5).
-            return link.map { $0.mtu - (self == .routes ? 0 : 50) }
+            case .auto, .vxlan: 50
+            // Outer IPv4 and UDP headers, and WireGuard's header and tag.
+            case .wireguard: 60
+            }
         }
     }
 
@@ -33,8 +44,10 @@ package struct PodRouter: Sendable {
         let podRange: CIDR
         let nodePodRange: CIDR
         let tunnel: String
+        /// The node's private key for the `wireguard` backend.
+        package var wireGuardKey = ""
 
-        /// - Parameter tunnel: the name of the VXLAN device, which exists only while a node is reached through it.
+        /// - Parameter tunnel: the name of the VXLAN or WireGuard device.
         package init(backend: Backend, nodeAddress: IPAddress, podRange: CIDR, nodePodRange: CIDR, tunnel: String) {
             self.backend = backend
             self.nodeAddress = nodeAddress
@@ -44,6 +57,8 @@ package struct PodRouter: Sendable {
         }
     }
 
+    /// The annotation in which a Node publishes its WireGuard public key.
+    package static let publicKeyAnnotation = "martlet.io/wireguard-public-key"
     private static let checkInterval = Duration.seconds(5)
     /// The UDP port that firewall guides for Kubernetes name; Linux had it before IANA assigned 4789.
     private static let vxlanPort = 8472
@@ -67,7 +82,8 @@ package struct PodRouter: Sendable {
         let nodes = try informers.informer(CoreV1.Node.self)
         let bell = Doorbell()
         nodes.onChange { old, new in
-            if old?.spec.podCIDR != new?.spec.podCIDR || old?.internalIPv4 != new?.internalIPv4 { bell.ring() }
+            let hasMoved = old?.spec.podCIDR != new?.spec.podCIDR || old?.internalIPv4 != new?.internalIPv4
+            if hasMoved || old?.wireGuardKey != new?.wireGuardKey { bell.ring() }
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
@@ -86,7 +102,16 @@ package struct PodRouter: Sendable {
         }
     }
 
-    /// Removes the routes into `podRange` and the VXLAN device; does nothing where there are none.
+    /// The reason why this machine cannot have a WireGuard device of that name; nil if it can.
+    package static func wireGuardProblem(tunnel: String) async -> String? {
+        guard Program("wg") != nil else { return "wg is not installed (Debian: wireguard-tools)" }
+        guard if_nametoindex(tunnel) == 0 else { return nil }
+        let probe = ["link add \(tunnel) type wireguard", "link delete \(tunnel)"]
+        let works = (try? await Self.batch("ip", probe)) != nil
+        return works ? nil : "the kernel has no WireGuard: Linux 5.6 or later with CONFIG_WIREGUARD is needed"
+    }
+
+    /// Removes the routes into `podRange` and the tunnel device; does nothing where there are none.
     package static func remove(podRange: CIDR, tunnel: String) async throws {
         if if_nametoindex(tunnel) != 0 { try await Self.batch("ip", ["link delete \(tunnel)"]) }
         let found = try KernelRoutes(podRange: podRange, tunnel: tunnel).plan
@@ -97,10 +122,16 @@ package struct PodRouter: Sendable {
         let (range, tunnel) = (self.configuration.podRange, self.configuration.tunnel)
         var kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
         let plan = RoutePlan(nodes: nodes, connected: kernel.connected, configuration: self.configuration)
-        let linkCommands = try self.linkCommands(needsTunnel: !plan.forwarding.isEmpty)
+        let linkCommands = try self.linkCommands(needsVXLAN: !plan.forwarding.isEmpty)
         if !linkCommands.isEmpty {
             try await Self.batch("ip", linkCommands)
             kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
+        }
+        if self.configuration.backend == .wireguard {
+            guard let program = Program("wg") else { throw ProxyError(.programMissing, "wg: install wireguard-tools") }
+            // It compares with the device itself, and leaves the sessions of unchanged peers alone.
+            let text = plan.wireGuardConfiguration(privateKey: self.configuration.wireGuardKey)
+            try await program.run(["syncconf", tunnel, "/dev/stdin"], input: text)
         }
         try await Self.batch("bridge", plan.bridgeCommands(from: kernel.plan, tunnel: tunnel))
         try await Self.batch("ip", plan.ipCommands(from: kernel.plan, tunnel: tunnel))
@@ -110,24 +141,24 @@ package struct PodRouter: Sendable {
         }
     }
 
-    /// The input for `ip -batch` that makes, replaces or deletes the VXLAN device.
-    private func linkCommands(needsTunnel: Bool) throws -> [String] {
+    /// The input for `ip -batch` that makes, corrects or deletes the tunnel device.
+    private func linkCommands(needsVXLAN: Bool) throws -> [String] {
         let (range, tunnel) = (self.configuration.nodePodRange, self.configuration.tunnel)
-        let link = try HostLinks().links[tunnel]
+        let (link, backend) = (try HostLinks().links[tunnel], self.configuration.backend)
         let deletion = link == nil ? [] : ["link delete \(tunnel)"]
-        guard needsTunnel else { return deletion }
-        guard let mtu = try Backend.vxlan.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
+        guard needsVXLAN || backend == .wireguard else { return deletion }
+        guard let mtu = try backend.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
             throw ProxyError(.noRoute, "no link has the node's address \(self.configuration.nodeAddress)")
         }
         if let link, link.isUp, link.mtu == mtu, link.addresses == ["\(range.address)"] { return [] }
+        let setUp = ["address add \(range.address)/32 dev \(tunnel)", "link set \(tunnel) mtu \(mtu) up"]
+        if backend == .wireguard {
+            return [link == nil ? "link add \(tunnel) type wireguard" : "address flush dev \(tunnel)"] + setUp
+        }
         // Clusters that share a machine have different pod ranges, and so get different network identifiers.
         let identifier = self.configuration.podRange.address.bytes.prefix(3).reduce(0) { $0 << 8 | Int($1) }
-        return deletion + [
-            "link add \(tunnel) address \(RoutePlan.endpointMAC(of: range)) mtu \(mtu) "
-                + "type vxlan id \(identifier) dstport \(Self.vxlanPort) nolearning",
-            "address add \(range.address)/32 dev \(tunnel)",
-            "link set \(tunnel) up",
-        ]
+        let vxlan = "type vxlan id \(identifier) dstport \(Self.vxlanPort) nolearning"
+        return deletion + ["link add \(tunnel) address \(RoutePlan.endpointMAC(of: range)) \(vxlan)"] + setUp
     }
 
     /// With `-force`, the failure of one node's entry keeps no other from being made.

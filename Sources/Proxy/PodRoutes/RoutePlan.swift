@@ -11,6 +11,13 @@ struct RoutePlan: Hashable, Sendable {
         var isTunnelled: Bool
     }
 
+    /// Another node as WireGuard knows it.
+    struct Peer: Hashable, Sendable {
+        var address: IPAddress
+        var podRange: CIDR
+    }
+
+    private static let wireGuardPort = 51820
     /// Marks Martlet's routes (`ip route show proto 77`); no routing daemon has this number.
     static let routeProtocol: UInt8 = 77
 
@@ -19,6 +26,8 @@ struct RoutePlan: Hashable, Sendable {
     var neighbours: [IPAddress: String] = [:]
     /// Its forwarding database: the node's address for each of those MAC addresses.
     var forwarding: [String: IPAddress] = [:]
+    /// The WireGuard peers by public key.
+    var peers: [String: Peer] = [:]
     /// Nodes that the `routes` backend cannot reach, for they are on another link.
     var unreachable: [String] = []
 
@@ -28,14 +37,20 @@ struct RoutePlan: Hashable, Sendable {
     init(nodes: [CoreV1.Node], connected: [CIDR], configuration: PodRouter.Configuration) {
         // Both ends must decide alike, so a second link of this machine does not count.
         let link = connected.filter { $0.contains(configuration.nodeAddress) }
-        for node in nodes {
+        // The oldest first, so that a new node cannot take another's key for its own.
+        for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
             // A node may register with any pod CIDR: none gets a route beyond the cluster's, or into this node's.
             guard let range = CIDR(ipv4Network: node.spec.podCIDR), configuration.podRange.contains(range),
                 range.prefixLength == configuration.nodePodRange.prefixLength, range != configuration.nodePodRange,
                 let address = node.internalIPv4, address != configuration.nodeAddress,
                 !configuration.podRange.contains(address)
             else { continue }
-            if configuration.backend != .vxlan, link.contains(where: { $0.contains(address) }) {
+            if configuration.backend == .wireguard {
+                // Without a key there is a route all the same: the device drops what the default route would send plain.
+                self.routes[range] = Route(gateway: range.address, isTunnelled: true)
+                guard let key = node.wireGuardKey, self.peers[key] == nil else { continue }
+                self.peers[key] = Peer(address: address, podRange: range)
+            } else if configuration.backend != .vxlan, link.contains(where: { $0.contains(address) }) {
                 self.routes[range] = Route(gateway: address, isTunnelled: false)
             } else if configuration.backend == .routes {
                 self.unreachable.append(node.metadata.name)
@@ -71,6 +86,14 @@ struct RoutePlan: Hashable, Sendable {
         }
     }
 
+    /// The configuration of the WireGuard device, for wg(8).
+    func wireGuardConfiguration(privateKey: String) -> String {
+        let peers = self.peers.sorted { $0.key < $1.key }.map { key, peer in
+            "[Peer]\nPublicKey=\(key)\nEndpoint=\(peer.address):\(Self.wireGuardPort)\nAllowedIPs=\(peer.podRange)\n"
+        }
+        return "[Interface]\nPrivateKey=\(privateKey)\nListenPort=\(Self.wireGuardPort)\n" + peers.joined()
+    }
+
     private static func changes<Key, Value: Equatable>(
         from old: [Key: Value],
         to new: [Key: Value],
@@ -83,6 +106,14 @@ struct RoutePlan: Hashable, Sendable {
 }
 
 extension CoreV1.Node {
+    /// The public key that the node has published, written anew: nothing else of the text reaches a configuration.
+    var wireGuardKey: String? {
+        let bytes = self.metadata.annotations[PodRouter.publicKeyAnnotation].flatMap { Base64.decode($0).bytes }
+        return bytes.flatMap { $0.count == 32 ? Base64.encode($0) : nil }
+    }
+
+    fileprivate var seniority: (Int64, String) { (self.metadata.creationTimestamp.seconds, self.metadata.name) }
+
     var internalIPv4: IPAddress? {
         self.status.addresses.filter { $0.type == "InternalIP" }.compactMap { IPAddress($0.address) }
             .first { $0.isIPv4 && $0.isGlobalUnicast }

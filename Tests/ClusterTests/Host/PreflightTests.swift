@@ -71,7 +71,8 @@ struct PreflightTests {
         let flags = Set(help.matches(of: /--[a-z][a-z-]+/).map { String($0.output) })
         let others: Set = [
             // A flag with one value, and what is the start's or the process's own.
-            "--audit-log-format", "--detach", "--sample", "--force-new-cluster", "--ready-descriptor",
+            "--audit-log-format", "--network-encryption", "--detach", "--sample", "--force-new-cluster",
+            "--ready-descriptor",
             "--listener-descriptor", "--verbose", "--version", "--help",
         ]
         var options = try Self.options()

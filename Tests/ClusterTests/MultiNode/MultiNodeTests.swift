@@ -1,4 +1,7 @@
+import Core
 import Testing
+
+@testable import Bootstrap
 
 /// `martlet init` and `martlet join` on three hosts made of network namespaces.
 struct MultiNodeTests {
@@ -81,7 +84,7 @@ struct MultiNodeTests {
 
     @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinAndReachEachOthersPods() throws {
         let output = try IsolatedMachine.run(Self.hosts + Self.joining + Self.serving)
-        let routes = "10.244.1.0/24 192.0.2.2 up0\n10.244.2.0/24 10.244.2.0 mvxlan"
+        let routes = "10.244.1.0/24 192.0.2.2 up0\n10.244.2.0/24 10.244.2.0 mtunne"
         let expected = [
             "refused": """
             this machine is in a cluster already
@@ -109,5 +112,65 @@ struct MultiNodeTests {
             """,
         ]
         KubectlScript.compare(output, expected)
+    }
+
+    /// The command is killed as it reports each step; the cluster goes on writing, and the same command ends the join.
+    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func anInterruptedJoinIsRepeated() throws {
+        let output = try IsolatedMachine.run(
+            Self.hosts + #"""
+                $M init $F --upload-certs > $D/init 2>&1 || cat $D/init
+                interrupt() {
+                    local step=$1; shift
+                    coproc JOIN { exec nsenter -t ${host[near]} -n -u $M "$@" --data-dir $D/near --state-dir $D/near-state; }
+                    local pid=$JOIN_PID; grep -qF -- "$step" <&${JOIN[0]}; kill -9 $pid; wait $pid
+                }
+                try() {
+                    echo "== $1"; read -r _ join < <(grep '^martlet join' $D/init | $2 -n 1); shift 2
+                    for step; do
+                        interrupt "$step" $join --kubeconfig $D/near-kubeconfig 2>/dev/null
+                        k annotate --overwrite namespace default step="$step" >/dev/null || echo "no write after $step"
+                        at near $join --kubeconfig $D/near-kubeconfig > $D/again || cat $D/again
+                        k get nodes --no-headers | awk '{ print $2 }' | xargs
+                        on near $M leave --data-dir $D/near > $D/left || cat $D/left
+                    done
+                    k get nodes -o name; ls $D | grep -c near
+                }
+                try worker tail discovery 'TLS bootstrap' 'pod CIDR'
+                try 'control plane' head discovery 'store member' quorum
+                """#
+        )
+        let expected = String(repeating: "Ready Ready\n", count: 3) + "node/first\n0"
+        KubectlScript.compare(output, ["worker": expected, "control plane": expected])
+    }
+
+    /// With wireguard-go in the kernel's place, which not every machine has.
+    @Test(.enabled(if: IsolatedMachine.hasKubectl && ["wg", "wireguard-go"].allSatisfy(IsolatedMachine.has)))
+    func thePodNetworkIsEncrypted() throws {
+        let range = try #require(CIDR("10.244.0.0/16"))
+        let tunnels = ["first", "near"].map { name in
+            var options = ClusterOptions(nodeName: name, nodeAddress: "", podRange: range, serviceRange: range)
+            options.stateDirectory = "/run/\(name)"
+            return options.tunnelName
+        }
+        let output = try IsolatedMachine.run(
+            Self.hosts + #"""
+                mount -t tmpfs none /run; F="--data-dir $D/first --state-dir /run/first --kubeconfig $KUBECONFIG"
+                near() { on near $M "$@" --data-dir $D/near --state-dir /run/near; }
+                { on first wireguard-go \#(tunnels[0]); on near wireguard-go \#(tunnels[1]); } >/dev/null
+                $M init $F --network-encryption > $D/init 2>&1 || cat $D/init
+                read -r _ join < <(tail -n 1 $D/init)
+                $M up $F --detach --sample >/dev/null; near $join >/dev/null
+                on near nft 'table ip seen { chain plain { type filter hook prerouting priority -400
+                    iifname up1 ip saddr 10.244.0.0/16 counter; }; }'
+                echo "== traffic"
+                pod=$(k get pods -o jsonpath='{.items[0].status.podIP}')
+                eventually on near curl -sf -m 2 $pod:8080 | cut -c 1-5
+                k exec deploy/hello -- cat /sys/class/net/eth0/mtu
+                on near wg show all transfer | awk '{ print ($3 > 0 && $4 > 0) }' | uniq
+                on near nft list table ip seen | grep -o 'packets [0-9]*'
+                near reset >/dev/null
+                """#
+        )
+        KubectlScript.compare(output, ["traffic": "hello\n1440\n1\npackets 0"])
     }
 }
