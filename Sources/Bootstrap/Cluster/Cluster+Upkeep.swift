@@ -36,6 +36,19 @@ extension Cluster {
     /// Objects that name one control plane's address are kept by the store's leader, which is one that works.
     private var isStoreLeader: Bool { self.store.member?.isLeader == true }
 
+    /// After a restore or a recovery the leader may be a control plane that is no more; its Lease need not run out.
+    func releaseLeasesOfFormerMembers() async {
+        guard self.options.endpoint != nil, self.store.member?.members.count == 1 else { return }
+        for name in ["kube-controller-manager", "kube-scheduler"] {
+            let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
+            // Components that run alone go by names that no node can have.
+            guard let holder = lease?.spec.holderIdentity, holder != self.options.nodeName, !holder.contains("_") else {
+                continue
+            }
+            try? await self.ownClient.delete(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
+        }
+    }
+
     /// Keeps the store's members and the Nodes in step, until the task is cancelled.
     func keepMembership() async throws {
         let logger = self.logger.of("membership")

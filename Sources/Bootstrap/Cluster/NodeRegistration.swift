@@ -25,16 +25,14 @@ struct NodeRegistration: Sendable {
     func register() async throws -> ClusterOptions {
         var options = self.options
         var pause = Duration.milliseconds(10)
-        // A CNI provider may have an address management of its own.
-        let needsRange = !options.hasExternalNetwork || !options.skippedPhases.contains(.proxy)
         while true {
-            var reason = "the Node has no pod CIDR; is \(options.podRange) used up?"
+            var reason = "no pod CIDR yet: the controllers have no leader, or \(options.podRange) is used up"
             do {
                 let node = try await self.node()
                 try await self.mark(node)
                 options.assignedPodRange = CIDR(ipv4Network: node.spec.podCIDR)
                 options.nodeAddress = self.detectedAddress ?? options.nodeAddress
-                if options.assignedPodRange != nil || !needsRange { return options }
+                if options.assignedPodRange != nil || !self.needsRange { return options }
             } catch {
                 reason = "\(error)"
             }
@@ -54,12 +52,15 @@ struct NodeRegistration: Sendable {
                 throw BootstrapError(.notReady, "the node's IP has changed to \(address)")
             }
             guard let node = nodes.get(key) else { return }
-            if let range = CIDR(ipv4Network: node.spec.podCIDR), range != registered.assignedPodRange {
+            if self.needsRange, let range = CIDR(ipv4Network: node.spec.podCIDR), range != registered.assignedPodRange {
                 throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(range)")
             }
             await Cluster.attempt(self.logger) { try await self.mark(node) }
         }
     }
+
+    /// False where nothing of Martlet's uses the pod CIDR: a CNI provider may manage addresses by itself.
+    private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
 
     /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
     private var detectedAddress: String? {

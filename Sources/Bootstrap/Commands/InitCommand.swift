@@ -52,7 +52,6 @@ struct InitCommand: AsyncParsableCommand {
         }
         options.hasStore = true
         try saved.write(options.flags)
-        if options.hasExternalNetwork { console.line("The node becomes Ready once a pod network is installed.") }
         guard !options.skippedPhases.contains(.bootstrapToken) else { return }
         let uploads = self.uploadCerts && !options.skippedPhases.contains(.uploadCertificates)
         let logger = self.logging.logger()

@@ -24,6 +24,10 @@ struct LeaveCommand: AsyncParsableCommand {
     func run() async throws {
         let options = try self.node.options()
         let (console, logger) = (Console(), self.logging.logger())
+        let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
+        guard !options.isInKubeadmCluster else {
+            throw BootstrapError(.notPermitted, "in kubeadm's clusters no node can delete itself: \(remedy)")
+        }
         let membership = options.isWorker ? nil : try StoreMembership(options, logger: logger)
         guard membership?.others.isEmpty != true else {
             throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
@@ -39,7 +43,6 @@ struct LeaveCommand: AsyncParsableCommand {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
             }
         } catch {
-            let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
             throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): try again, or \(remedy)")
         }
         try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).reset()
@@ -76,7 +79,6 @@ struct LeaveCommand: AsyncParsableCommand {
     }
 
     private static func askForDeletion(_ options: ClusterOptions, logger: Logger) async throws {
-        guard !options.isInKubeadmCluster else { throw BootstrapError(.notPermitted, "kubeadm made it") }
         try await KubernetesClient.with(kubeconfig: ClusterLayout(options).kubeletKubeconfig, logger: logger) {
             client in
             do {

@@ -13,8 +13,8 @@ struct RestoreCommand: AsyncParsableCommand {
         commandName: "restore",
         abstract: "Start a control plane from a backup, on this or on another machine.",
         discussion: """
-            It is the store's only member; further control planes join it. Address ranges, DNS domain, feature gates \
-            and the API server's flags are those of the backup.
+            It is the store's only member; further control planes join it. Address ranges, DNS domain, feature gates, \
+            the schedule of backups and the API server's flags are those of the backup.
             """
     )
 
@@ -66,7 +66,7 @@ struct RestoreCommand: AsyncParsableCommand {
 
             The backup has other nodes. Workers that still run come back by themselves if this machine has an address \
             of a former control plane; else run `martlet stop` and the line of `martlet token create \
-            --print-join-command` on them. To have the pods of those that are gone replaced:
+            --print-join-command` on them. Delete those that are gone, so that their pods are replaced:
 
             kubectl delete node \(others.joined(separator: " "))
             """
@@ -78,7 +78,7 @@ struct RestoreCommand: AsyncParsableCommand {
         let former = try ClusterOptions(flags: saved)
         var flags = own.flags.merging(former.controlPlaneFlags) { _, former in former }
         flags.merge(saved.filter { ClusterOptions.clusterWideFlags.contains($0.key) }) { _, former in former }
-        flags.merge(try self.backup.schedule()?.flags ?? [:]) { _, own in own }
+        flags.merge(try (self.backup.schedule() ?? former.backupSchedule)?.flags ?? [:]) { _, own in own }
         flags["--has-store"] = "true"
         if self.controlPlaneEndpoint != nil || self.controlPlaneVip != nil {
             flags["--control-plane-vip"] = self.controlPlaneVip

@@ -7,10 +7,14 @@ struct ServerFlags: ParsableArguments {
     @OptionGroup var admission: AdmissionFlags
     @OptionGroup var audit: AuditFlags
 
+    static var names: Set<String> { Set(((try? Self.parse([]))?.given ?? [:]).keys) }
+
+    private var given: [String: String] { self.admission.given.merging(self.audit.given) { own, _ in own } }
+
     func apply(to options: inout ClusterOptions) throws {
         options.admission = try self.admission.options(defaults: .cluster)
         options.audit = try self.audit.configuration(defaults: .cluster(path: ClusterLayout(options).auditLog))
-        options.serverFlags = self.admission.given.merging(self.audit.given) { own, _ in own }
+        options.serverFlags = self.given
     }
 }
 

@@ -18,7 +18,7 @@ struct StopCommand: AsyncParsableCommand {
     var all = false
 
     func run() async throws {
-        let options = try self.cluster.options()
+        let options = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         let console = Console()

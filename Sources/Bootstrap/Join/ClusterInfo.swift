@@ -54,7 +54,8 @@ struct ClusterInfo {
                     error.handshakeProblem == .untrustedCertificate
                     ? "check this machine's clock, and use the address that `martlet init` printed"
                     : "check the address, the firewall, and that `martlet init` has run there"
-                throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(error)): \(remedy)")
+                let cause = error.dialingText
+                throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(cause)): \(remedy)")
             }
         }
         let unverified = try await read(trust: .anyone)

@@ -45,6 +45,8 @@ struct KubeadmConfiguration: Equatable {
                     if value == "true" { phases.append(phase.rawValue) }
                 } else if let flag = fields[path] {
                     self.flags[flag] = value
+                } else if command == .initialization, let flag = Self.serverFlag(path) {
+                    self.flags[flag] = value
                 } else {
                     self.ignored.append(path)
                 }
@@ -61,10 +63,20 @@ struct KubeadmConfiguration: Equatable {
         case .object(let object): object.members.flatMap { Self.leaves(of: $0.value, at: "\(path).\($0.key)") }
         case .array(let items) where items.allSatisfy { $0.string != nil }:
             [(path, items.compactMap(\.string).joined(separator: ","))]
+        // A list of flags, such as `extraArgs`.
+        case .array(let items) where items.allSatisfy { $0["name"]?.string != nil && $0["value"]?.string != nil }:
+            items.map { ("\(path).\($0["name"]?.string ?? "")", $0["value"]?.string ?? "") }
         case .array(let items): items.enumerated().flatMap { Self.leaves(of: $1, at: "\(path)[\($0)]") }
         case .string(let text): [(path, text)]
         case .bool, .integer, .double: [(path, value.text)]
         }
+    }
+
+    /// The flag for one of `apiServer.extraArgs`, if `init` has it.
+    private static func serverFlag(_ path: String) -> String? {
+        let prefix = "ClusterConfiguration.apiServer.extraArgs."
+        guard path.hasPrefix(prefix), case let flag = "--" + path.dropFirst(prefix.count) else { return nil }
+        return ServerFlags.names.contains(flag) || flag == "--feature-gates" ? flag : nil
     }
 
     private static let addons: [String: InitPhase] = [

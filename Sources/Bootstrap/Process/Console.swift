@@ -20,6 +20,8 @@ package final class Console: Sendable {
             self.line("  ✓ \(Self.padded(name)) \(Self.text(Self.clock.steady() - begin))")
             return result
         } catch {
+            // The step that failed beside this one says why.
+            if error is CancellationError { throw error }
             self.line("  ✗ \(Self.padded(name)) \(error)")
             throw error
         }

@@ -20,9 +20,8 @@ struct ForegroundCluster {
         OOMProtection.apply()
         SystemCgroup.join(self.options.systemCgroupName)
         let isWorker = self.options.isWorker
-        self.console.line(
-            "Starting a \(isWorker ? "worker" : "cluster") on \(self.options.nodeName) (\(self.options.nodeAddress))"
-        )
+        let role = isWorker ? "worker" : self.options.endpoint == nil ? "cluster" : "control plane"
+        self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
         let next =
             isWorker
             ? "`kubectl get nodes` on the control plane shows this node"
@@ -35,6 +34,11 @@ struct ForegroundCluster {
                 group.addPart("cluster") {
                     try await self.runNode {
                         self.console.line("Ready after \(self.console.elapsed): \(next)")
+                        if self.options.hasExternalNetwork {
+                            self.console.line(
+                                "The Node is NotReady until a CNI provider has configured /etc/cni/net.d."
+                            )
+                        }
                         if let report = self.report { ReadyReport.send(to: report) }
                     }
                 }

@@ -19,7 +19,9 @@ struct ClusterDecisionTests {
             ---
             apiVersion: kubeadm.k8s.io/v1beta4
             kind: ClusterConfiguration
-            apiServer: {certSANs: [a.example, 192.0.2.9]}
+            apiServer:
+              certSANs: [a.example, 192.0.2.9]
+              extraArgs: [{name: audit-log-maxage, value: "3"}, {name: profiling, value: "false"}]
             proxy: {disabled: true}
             dns: {}
             """
@@ -27,13 +29,14 @@ struct ClusterDecisionTests {
         #expect(
             file.flags == [
                 "--node-ip": "192.0.2.1", "--secure-port": "7443", "--token-ttl": "1h",
-                "--apiserver-cert-extra-sans": "a.example,192.0.2.9",
+                "--apiserver-cert-extra-sans": "a.example,192.0.2.9", "--audit-log-maxage": "3",
                 "--skip-phases": "addon/kube-proxy,mark-control-plane",
             ]
         )
         #expect(
             Set(file.ignored) == [
                 "InitConfiguration.nodeRegistration.criSocket", "InitConfiguration.bootstrapTokens[1].ttl",
+                "ClusterConfiguration.apiServer.extraArgs.profiling",
             ]
         )
         #expect(try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .join).flags.isEmpty)

@@ -143,6 +143,30 @@ struct MultiNodeTests {
         KubectlScript.compare(output, ["worker": expected, "control plane": expected])
     }
 
+    /// Such a node does not wait for its pod CIDR, which must not count as a change when it comes.
+    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinWithoutAPodNetwork() throws {
+        let output = try IsolatedMachine.run(
+            Self.hosts + #"""
+                [ ! -d /etc/cni ] || mount -t tmpfs none /etc/cni
+                $M init $F --network-backend none --skip-phases addon > $D/init 2>&1 || cat $D/init
+                read -r _ join < <(tail -n 1 $D/init)
+                echo "== joined"; at near $join | tail -n 1
+                k get nodes --no-headers | awk '{ print $1, $2 }'; k get services -A -o name; nft list tables
+                on near $M stop --data-dir $D/near | tail -n 1; grep -c error $D/near-state/martlet.log
+                at near reset >/dev/null
+                """#
+        )
+        let expected = """
+            The Node is NotReady until a CNI provider has configured /etc/cni/net.d.
+            first NotReady
+            near NotReady
+            service/kubernetes
+            Stopped. Pods keep running; `martlet stop --all` stops them, too.
+            0
+            """
+        KubectlScript.compare(output, ["joined": expected])
+    }
+
     /// With wireguard-go in the kernel's place, which not every machine has.
     @Test(.enabled(if: IsolatedMachine.hasKubectl && ["wg", "wireguard-go"].allSatisfy(IsolatedMachine.has)))
     func thePodNetworkIsEncrypted() throws {
