@@ -37,6 +37,7 @@ enum ControllerRights {
         case .update(let object): request("update", object)
         case .updateStatus(let object): request("update", object, "status")
         case .updateSubresource(let object, let name): request("update", object, name)
+        case .updateScale(let resource, let scale): Self.request("update", resource, ObjectKey(scale.metadata), "scale")
         case .patch(let resource, let key, _): Self.request("patch", resource, key)
         case .patchStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
         case .delete(let resource, let key, _): Self.request("delete", resource, key)

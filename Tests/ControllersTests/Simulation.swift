@@ -13,6 +13,8 @@ struct Simulation {
     var allows: @Sendable (AuthorizationV1.SubjectAccessReviewSpec) -> Bool = { _ in true }
     /// The sizes of custom resources, by their names.
     var scales: [ObjectKey: AutoscalingV1.Scale] = [:]
+    /// The answers of metrics APIs, by the request's path and query.
+    var metrics: [String: JSONValue] = [:]
     /// Whether the server lets an object be made, as admission decides it.
     var admits: @Sendable (Message, World) -> Bool = { _, _ in true }
     private(set) var now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
@@ -100,9 +102,7 @@ struct Simulation {
             for place in self.loops.indices {
                 guard var result = self.loops[place].step(self.world, now: self.now) else { continue }
                 didWork = true
-                if let inquiry = result.inquiry {
-                    result = inquiry.decide(inquiry.objects.map { self.scale($0.resource, $0.key) })
-                }
+                while let inquiry = result.inquiry { result = inquiry.decide(inquiry.requests.map(self.answer)) }
                 for refusal in ControllerRights.refusals(of: result, by: self.loops[place].name) {
                     Issue.record("\(refusal)", sourceLocation: sourceLocation)
                 }
@@ -126,8 +126,11 @@ struct Simulation {
 
     // MARK: What a server does
 
-    private func scale(_ resource: GroupVersionResource, _ key: ObjectKey) -> Result<AutoscalingV1.Scale, any Error> {
-        self.scales[key].map { .success($0) } ?? .failure(StatusError.notFound(resource.groupResource, key.name))
+    private func answer(_ request: APIRequest) -> Inquiry.Answer {
+        let key = ObjectKey(namespace: request.namespace ?? "", name: request.name ?? "")
+        let answer =
+            request.subresource == "scale" ? self.scales[key]?.underlying.jsonValue : self.metrics[request.path]
+        return answer.map { .success($0) } ?? .failure(StatusError.notFound(request.resource.groupResource, key.name))
     }
 
     private mutating func carryOut(_ result: Reconciliation) {
@@ -151,6 +154,9 @@ struct Simulation {
         case .update(let object), .updateStatus(let object), .updateSubresource(let object, _):
             if case .updateSubresource(_, let name) = action { self.actions.append(name) }
             return self.update(object, in: Self.resource(of: object))
+        case .updateScale(_, let scale):
+            self.scales[ObjectKey(scale.metadata)] = scale
+            return scale.metadata.name
         case .patch(let resource, let key, let patch):
             guard let object = self.world[resource][key] else { return nil }
             let patched = Patch.merge(patch, into: object.jsonValue)

@@ -40,11 +40,9 @@ package struct DisruptionController: Controller {
         guard pass.dependsOnScale else { return pass.reconciliation(PodScale()) }
         let scale = PodScale(of: pods, world)
         guard scale.failure == nil, !scale.unread.isEmpty else { return pass.reconciliation(scale) }
-        var result = Reconciliation()
-        result.inquiry = ScaleInquiry(objects: scale.unread.map { ($0.resource, $0.key) }) { answers in
-            pass.reconciliation(scale.reading(answers))
+        return Reconciliation(asking: scale.unread.map { .scale(of: $0.key, in: $0.resource) }) { answers in
+            pass.reconciliation(scale.reading(answers.map(\.scale)))
         }
-        return result
     }
 
     /// Pods that another budget counts, too, cannot be evicted; the first budget by name tells.

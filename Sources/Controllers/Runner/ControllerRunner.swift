@@ -106,17 +106,19 @@ final class ControllerRunner<C: Controller>: Sendable {
     /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
     func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
         let controller = self.controller
-        let decision = controller.withTurn { self.informers.withWorld { controller.reconcile(key, $0, now: now) } }
-        guard let inquiry = decision.inquiry else { return decision }
-        var scales: [Result<AutoscalingV1.Scale, any Error>] = []
-        for (resource, key) in inquiry.objects {
-            do {
-                scales.append(.success(try await self.executor.scale(of: key, in: resource)))
-            } catch {
-                scales.append(.failure(error))
+        var decision = controller.withTurn { self.informers.withWorld { controller.reconcile(key, $0, now: now) } }
+        while let inquiry = decision.inquiry {
+            var answers: [Inquiry.Answer] = []
+            for request in inquiry.requests {
+                do {
+                    answers.append(.success(try await self.executor.client.json(request)))
+                } catch {
+                    answers.append(.failure(error))
+                }
             }
+            decision = inquiry.decide(answers)
         }
-        return inquiry.decide(scales)
+        return decision
     }
 
     private func execute(_ decision: Reconciliation) async throws {

@@ -8,8 +8,8 @@ package struct Reconciliation: Sendable {
     package var conclusion: (@Sendable (_ failure: String?) -> Write?)?
     /// Events to record regardless of the writes' outcome.
     package var events: [EventNote] = []
-    /// Scales to read first; if set, the reconciliation derived from them replaces the rest of this one.
-    package var inquiry: ScaleInquiry?
+    /// Reads to do first; if set, the reconciliation derived from them replaces the rest of this one.
+    package var inquiry: Inquiry?
     /// The time to requeue, even if nothing changes.
     package var requeueAt: Instant?
 

@@ -11,6 +11,8 @@ package struct Write: Hashable, Sendable {
         case updateStatus(Message)
         /// Replaces another part of an object: `finalize`.
         case updateSubresource(Message, String)
+        /// Replaces the `scale` subresource of an object of any kind, as it was read.
+        case updateScale(GroupVersionResource, AutoscalingV1.Scale)
         /// Changes an object of any kind by a JSON merge patch.
         case patch(GroupVersionResource, ObjectKey, JSONValue)
         /// Changes an object's status by a strategic merge patch.

@@ -25,6 +25,12 @@ struct WriteExecutor: Sendable {
             return try await self.update(object, subresource: "status")
         case .updateSubresource(let object, let subresource):
             return try await self.update(object, subresource: subresource)
+        case .updateScale(let resource, let scale):
+            // In JSON, which the scale of every kind takes.
+            var request = APIRequest.scale(.update, of: ObjectKey(scale.metadata), in: resource)
+            request.setBody(json: scale.underlying.jsonValue)
+            _ = try await self.client.json(request)
+            return scale.metadata.name
         case .patch(let resource, let key, let patch):
             let namespace = key.namespace.nonEmpty
             let bytes = patch.encoded
@@ -65,20 +71,6 @@ struct WriteExecutor: Sendable {
             try await self.requireAllowed(question)
             return ""
         }
-    }
-
-    /// Reads the `scale` subresource, the desired replica count, of an object of any kind.
-    func scale(of key: ObjectKey, in resource: GroupVersionResource) async throws -> AutoscalingV1.Scale {
-        let scale = try await self.client.get(
-            resource,
-            namespace: key.namespace.nonEmpty,
-            name: key.name,
-            subresource: "scale"
-        )
-        guard scale.schema == AutoscalingV1.Scale.schema else {
-            throw ClientError(.unknownResource, "\(resource.groupResource) has no scale subresource")
-        }
-        return AutoscalingV1.Scale(underlying: scale)
     }
 
     private func update(_ object: Message, subresource: String?) async throws -> String {

@@ -34,6 +34,11 @@ extension KubernetesClient {
     }
 }
 
+extension APIRequest {
+    /// Gives a request for `KubernetesClient.json` its body.
+    package mutating func setBody(json value: JSONValue) { self.body = ByteBuffer(bytes: value.encoded) }
+}
+
 /// The events of a watch in JSON, one a line; ends when the server ends the watch. One task iterates over it, once.
 package struct JSONEvents: AsyncSequence, Sendable {
     private let body: APIBody

@@ -1,0 +1,128 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The number of replicas at which one metric would meet its target. All amounts are in thousandths. Pure.
+struct ReplicaCalculator: Sendable {
+    /// A pod's value of a metric.
+    struct Sample: Sendable {
+        var value: Double
+        /// The start of the time over which it was measured; for CPU only.
+        var since: Instant?
+    }
+
+    /// The reason why a metric says nothing.
+    struct Failure: Error, CustomStringConvertible {
+        let description: String
+
+        init(_ description: String) { self.description = description }
+    }
+
+    /// `--horizontal-pod-autoscaler-tolerance`.
+    private static let tolerance = 0.1
+    /// `--horizontal-pod-autoscaler-cpu-initialization-period`.
+    private static let initializationPeriod = Duration.seconds(300)
+    /// `--horizontal-pod-autoscaler-initial-readiness-delay`.
+    private static let readinessDelay = Duration.seconds(30)
+
+    /// The target's `spec.replicas`.
+    let current: Int
+    /// The pods that its selector finds.
+    let pods: [CoreV1.Pod]
+    let now: Instant
+
+    /// For a metric that each pod has.
+    /// - Parameter requests: each pod's request, of which `target` is a percentage; nil if it is a plain average.
+    /// - Returns: the replicas, and the present average of the pods that count, also in the unit of `target`.
+    func replicas(
+        for samples: [String: Sample],
+        target: Double,
+        requests: [String: Double]? = nil
+    ) throws(Failure) -> (replicas: Int, average: Double, usage: Double) {
+        guard !self.pods.isEmpty else { throw Failure("no pods returned by selector while calculating replica count") }
+        var (values, unready, missing): ([String: Double], [String], [String]) = ([:], [], [])
+        for pod in self.pods where !pod.metadata.isDeleting && pod.status.phase != "Failed" {
+            let (name, sample) = (pod.metadata.name, samples[pod.metadata.name])
+            if pod.status.phase == "Pending" || sample?.since.map({ self.isStarting(pod, measuredSince: $0) }) == true {
+                unready.append(name)
+            } else if let sample {
+                values[name] = sample.value
+            } else {
+                missing.append(name)
+            }
+        }
+        guard !values.isEmpty else {
+            throw Failure("did not receive metrics for targeted pods (pods might be unready)")
+        }
+        func usage(_ values: [String: Double]) -> Double {
+            let base = values.keys.map { name in requests.map { $0[name, default: 0] / 100 } ?? 1 }.reduce(0, +)
+            // Whole percent, or thousandths; the addend keeps what is exactly whole from rounding to below it.
+            return (values.values.reduce(0, +) / base + 1e-9).rounded(.down)
+        }
+        let (found, count) = (usage(values), Double(values.count))
+        let (ratio, average) = (found / target, (values.values.reduce(0, +) / count).rounded(.down))
+        guard !missing.isEmpty || (!unready.isEmpty && ratio > 1) else {
+            return (self.scaled(by: ratio, count: count), average, found)
+        }
+        // Pods that say nothing are taken to be idle on the way up, and fully used on the way down.
+        if ratio > 1 { for name in missing + unready { values[name] = 0 } }
+        if ratio < 1 {
+            for name in missing {
+                values[name] = requests.map { $0[name, default: 0] * max(100, target) / 100 } ?? target
+            }
+        }
+        let cautious = usage(values) / target
+        let replicas = self.scaled(by: cautious, count: Double(values.count))
+        let turns = (ratio - 1) * (cautious - 1) < 0 || (cautious - 1) * Double(replicas - self.current) < 0
+        return (turns ? self.current : replicas, average, found)
+    }
+
+    /// For a metric of the whole workload, whose target is a value.
+    func replicas(for total: Double, target: Double) throws(Failure) -> Int {
+        guard self.current > 0 else { return Int(replicas: (total / target).rounded(.up)) }
+        guard !self.pods.isEmpty || abs(1 - total / target) <= Self.tolerance else {
+            throw Failure(
+                "unable to calculate ready pods: no pods returned by selector while calculating replica count"
+            )
+        }
+        let ready = self.pods.count { $0.status.phase == "Running" && $0.isReady }
+        return self.scaled(by: total / target, count: Double(ready))
+    }
+
+    /// For a metric of the whole workload, whose target is a value for each of the `running` replicas.
+    func replicas(for total: Double, targetPerPod target: Double, running: Int) -> Int {
+        abs(1 - total / (target * Double(running))) <= Self.tolerance
+            ? running : Int(replicas: (total / target).rounded(.up))
+    }
+
+    /// Each pod's request of a resource, by its containers and sidecars or by one of them.
+    func requests(of resource: String, container only: String?) throws(Failure) -> [String: Double] {
+        var requests: [String: Double] = [:]
+        for pod in self.pods {
+            let containers = pod.spec.containers + pod.spec.initContainers.filter { $0.restartPolicy == "Always" }
+            for container in containers where only ?? container.name == container.name {
+                guard let request = container.resources.requests[resource] else {
+                    throw Failure(
+                        "missing request for \(resource) in container \(container.name) of Pod \(pod.metadata.name)"
+                    )
+                }
+                requests[pod.metadata.name, default: 0] += Double(request.amount.milliValue)
+            }
+        }
+        return requests
+    }
+
+    private func scaled(by ratio: Double, count: Double) -> Int {
+        // A request of nothing makes the ratio infinite, or no number.
+        guard ratio.isFinite, abs(1 - ratio) > Self.tolerance else { return self.current }
+        return Int(replicas: (ratio * count).rounded(.up))
+    }
+
+    /// True if a pod's CPU time is that of its start, and no sign of load.
+    private func isStarting(_ pod: CoreV1.Pod, measuredSince since: Instant) -> Bool {
+        guard let ready = pod.condition("Ready"), let start = pod.status.startTime?.instant else { return true }
+        let transition = ready.lastTransitionTime.instant
+        if self.now - start < Self.initializationPeriod { return ready.status == "False" || since < transition }
+        return ready.status == "False" && transition - start < Self.readinessDelay
+    }
+}

@@ -1,0 +1,35 @@
+package import KubernetesAPI
+package import KubernetesClient
+
+/// Reads that have to come before a decision, of what no informer holds: scales and metrics.
+package struct Inquiry: Sendable {
+    /// The JSON of an answer, or the reason why there is none.
+    package typealias Answer = Result<JSONValue, any Error>
+
+    /// The requests to send.
+    package var requests: [APIRequest]
+    /// Derives the reconciliation, which may inquire again, from the answers; they are in the order of `requests`.
+    package var decide: @Sendable (_ answers: [Answer]) -> Reconciliation
+}
+
+extension Reconciliation {
+    /// A decision that waits for the answers to requests.
+    init(asking requests: [APIRequest], then decide: @escaping @Sendable ([Inquiry.Answer]) -> Reconciliation) {
+        self.init()
+        self.inquiry = Inquiry(requests: requests, decide: decide)
+    }
+}
+
+extension APIRequest {
+    /// A request for the `scale` subresource of an object of any kind.
+    static func scale(_ verb: APIVerb = .get, of key: ObjectKey, in resource: GroupVersionResource) -> APIRequest {
+        APIRequest(verb, resource, namespace: key.namespace.nonEmpty, name: key.name, subresource: "scale")
+    }
+}
+
+extension Inquiry.Answer {
+    /// The answer to `APIRequest.scale`.
+    var scale: Result<AutoscalingV1.Scale, any Error> {
+        Result<AutoscalingV1.Scale, any Error> { try AutoscalingV1.Scale(json: self.get().encoded) }
+    }
+}

@@ -1,0 +1,150 @@
+import Controllers
+import Core
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Wire
+
+struct AutoscalerTests {
+    private static let key = ObjectKey(namespace: "default", name: "web")
+    private static let cpuPath = "/apis/metrics.k8s.io/v1beta1/namespaces/default/pods?labelSelector=app%3Dweb"
+    private static let cpu = """
+        {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 50}}}
+        """
+    private static let queuePath = "/apis/external.metrics.k8s.io/v1beta1/namespaces/default/queue"
+    private static let queue = """
+        {"type": "External",
+         "external": {"metric": {"name": "queue"}, "target": {"type": "AverageValue", "averageValue": "10"}}}
+        """
+
+    /// A Deployment whose pods request 100m and have been ready for long, with an autoscaler of 1 to 10 replicas.
+    private struct Workload {
+        var simulation = Simulation([HorizontalPodAutoscalerController()])
+
+        init(replicas: Int32, metrics: String = AutoscalerTests.cpu, behavior: String = "null") throws {
+            self.simulation.scales[AutoscalerTests.key] = AutoscalingV1.Scale {
+                ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
+                ($0.spec.replicas, $0.status.replicas, $0.status.selector) = (replicas, replicas, "app=web")
+            }
+            for number in 0..<replicas {
+                let pod = """
+                    {"metadata": {"namespace": "default", "name": "web-\(number)", "labels": {"app": "web"}},
+                     "spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "100m"}}}]},
+                     "status": {"phase": "Running", "startTime": "2020-01-01T00:00:00Z",
+                                "conditions": [{"type": "Ready", "status": "True"}]}}
+                    """
+                self.simulation.create(try CoreV1.Pod(json: Array(pod.utf8)))
+            }
+            let autoscaler = """
+                {"metadata": {"namespace": "default", "name": "web"},
+                 "spec": {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"},
+                          "minReplicas": 1, "maxReplicas": 10, "metrics": [\(metrics)], "behavior": \(behavior)}}
+                """
+            self.simulation.create(try AutoscalingV2.HorizontalPodAutoscaler(json: Array(autoscaler.utf8)))
+        }
+
+        /// Lets the first pods use that much CPU; the others have no metrics.
+        mutating func use(_ amounts: [String]) {
+            let items = amounts.enumerated().map { number, amount -> JSONValue in
+                [
+                    "metadata": ["name": .string("web-\(number)")], "timestamp": "2023-11-14T22:00:00Z",
+                    "window": "15s",
+                    "containers": [["name": "c", "usage": ["cpu": .string(amount)]]],
+                ]
+            }
+            self.simulation.metrics[AutoscalerTests.cpuPath] = ["items": .array(items)]
+        }
+
+        /// The replicas after some more periods of 15 seconds.
+        mutating func replicas(afterPeriods count: Int = 1) -> Int32? {
+            for _ in 0..<count {
+                self.simulation.advance(by: .seconds(15))
+                self.simulation.settle()
+            }
+            return self.simulation.scales[AutoscalerTests.key]?.spec.replicas
+        }
+
+        var reasons: [String] {
+            let autoscaler = self.simulation.world.get(AutoscalingV2.HorizontalPodAutoscaler.self, AutoscalerTests.key)
+            return autoscaler?.status.conditions.map(\.reason) ?? []
+        }
+    }
+
+    private static let atOnce = """
+        {"scaleUp": {"policies": [{"type": "Pods", "value": 100, "periodSeconds": 15}]},
+         "scaleDown": {"stabilizationWindowSeconds": 0,
+                       "policies": [{"type": "Percent", "value": 100, "periodSeconds": 15}]}}
+        """
+
+    @Test(
+        arguments: [
+            (["100m", "100m", "100m", "100m"], 8), (["54m", "54m", "54m", "54m"], 4),
+            (["10m", "10m", "10m", "10m"], 1),
+            // Pods without metrics count as idle on the way up, and as fully used on the way down.
+            (["150m", "150m"], 6), (["60m", "60m"], 4), (["10m", "10m", "10m"], 3),
+            (["9E", "9E", "9E", "9E"], 10), (["-5", "-5", "-5", "-5"], 1), (["many"], 4),
+        ] as [([String], Int32)]
+    )
+    func fourPodsFollowTheirUse(amounts: [String], expected: Int32) throws {
+        var workload = try Workload(replicas: 4, behavior: Self.atOnce)
+        workload.use(amounts)
+        #expect(workload.replicas() == expected)
+    }
+
+    @Test func growthIsLimitedAndShrinkingWaitsFiveMinutes() throws {
+        var workload = try Workload(replicas: 1)
+        workload.use(["400m"])
+        #expect(workload.replicas() == 4)
+        #expect(workload.reasons == ["SucceededRescale", "ValidMetricFound", "ScaleUpLimit"])
+        #expect(workload.replicas() == 8)
+        workload.use(["1m"])
+        #expect(workload.replicas(afterPeriods: 19) == 8)
+        #expect(workload.reasons == ["ScaleDownStabilized", "ValidMetricFound", "DesiredWithinRange"])
+        #expect(workload.replicas() == 1)
+        #expect(workload.simulation.events.last == "SuccessfulRescale: New size: 1; reason: All metrics below target")
+    }
+
+    @Test func aPolicyCountsTheChangesOfItsPeriod() throws {
+        let behavior = """
+            {"scaleDown": {"stabilizationWindowSeconds": 0, "selectPolicy": "Min", "policies": [
+                {"type": "Pods", "value": 1, "periodSeconds": 60},
+                {"type": "Percent", "value": 50, "periodSeconds": 15}]}}
+            """
+        var workload = try Workload(replicas: 4, behavior: behavior)
+        workload.use(["1m", "1m", "1m", "1m"])
+        #expect((0..<5).map { _ in workload.replicas() } == [3, 3, 3, 3, 2])
+    }
+
+    @Test func aMissingMetricHoldsUpOnlyShrinking() throws {
+        var workload = try Workload(replicas: 2, metrics: "\(Self.cpu), \(Self.queue)", behavior: Self.atOnce)
+        workload.use(["1m", "1m"])
+        #expect(workload.replicas() == 2)
+        #expect(workload.reasons == ["SucceededGetScale", "FailedGetExternalMetric"])
+        workload.use(["75m", "75m"])
+        #expect(workload.replicas() == 3)
+        workload.simulation.metrics[Self.queuePath] = ["items": [["value": "40"], ["value": "25"]]]
+        #expect(workload.replicas() == 7)
+    }
+
+    @Test func aPodsMetricIsAveraged() throws {
+        let metric = """
+            {"type": "Pods",
+             "pods": {"metric": {"name": "rps"}, "target": {"type": "AverageValue", "averageValue": "5"}}}
+            """
+        var workload = try Workload(replicas: 2, metrics: metric, behavior: Self.atOnce)
+        let path = "/apis/custom.metrics.k8s.io/v1beta1/namespaces/default/pods/%2A/rps?labelSelector=app%3Dweb"
+        workload.simulation.metrics[path] = [
+            "items": [
+                ["describedObject": ["name": "web-0"], "value": "20"],
+                ["describedObject": ["name": "web-1"], "value": "4"],
+            ]
+        ]
+        #expect(workload.replicas() == 5)
+    }
+
+    @Test(arguments: [(0, 0), (12, 10)] as [(Int32, Int32)])
+    func noMetricIsNeededOutsideOfTheRange(replicas: Int32, expected: Int32) throws {
+        var workload = try Workload(replicas: replicas)
+        #expect(workload.replicas() == expected)
+    }
+}
