@@ -22,9 +22,9 @@ struct BackupArchive {
     /// Backs up a running control plane. The file comes to be as a whole, after it was read back, or not at all.
     static func make(at path: String, of options: ClusterOptions, store: StoreMembership) async throws -> BackupArchive
     {
-        let (snapshot, partial) = ("\(path).\(Self.snapshotName)", "\(path).partial")
+        let partial = "\(path).\(String(UInt32.random(in: 0 ... .max), radix: 36)).partial"
+        let snapshot = "\(partial).\(Self.snapshotName)"
         defer { for path in [snapshot, partial] { try? Files.remove(path) } }
-        for path in [snapshot, partial] { try Files.remove(path) }
         let file = try Descriptor(path: snapshot, [.readWrite, .create, .exclusive])
         try await store.withClient { try await $0.snapshot { try file.writeAll($0) } }
         // After the snapshot: encryption keys are only ever added.
@@ -32,7 +32,11 @@ struct BackupArchive {
         var texts = Dictionary(uniqueKeysWithValues: keys.files.map { ("pki/\($0.key)", $0.value) })
         texts[Self.flagsName] = SavedFlags.text(options.flags)
         texts[Self.sumsName] = Self.sums(of: texts)
-        try Self.write(texts, snapshot: file, to: partial)
+        do {
+            try Self.write(texts, snapshot: file, to: partial)
+        } catch let error as ArchiveError {
+            throw BootstrapError(.file, "\(path): \(error); is its disk full?")
+        }
         let archive = try BackupArchive(path: partial, unpackingSnapshotTo: snapshot)
         try Files.rename(partial, to: path)
         try Descriptor(path: Files.parent(path), [.readOnly, .directory]).sync()

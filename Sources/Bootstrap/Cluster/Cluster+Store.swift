@@ -32,10 +32,7 @@ extension Cluster {
         }
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
-            group.addPart("store's peers") {
-                for try await _ in peerFailure {}
-                await member.resign()
-            }
+            group.addPart("store's peers") { for try await _ in peerFailure {} }
             group.addTask {
                 if self.options.endpoint != nil {
                     try await self.console.step("quorum") { try await self.becomeVoter(member) }
@@ -46,6 +43,7 @@ extension Cluster {
             defer { group.cancelAll() }
             return await group.nextResult()
         }
+        await member.resign()
         peers.cancel()
         await peers.value
         self.store.set(nil)

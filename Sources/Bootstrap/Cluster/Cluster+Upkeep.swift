@@ -61,7 +61,8 @@ extension Cluster {
             await Self.attempt(logger) { try StoreMembership.save(others, in: self.layout) }
             await Self.attempt(logger) {
                 var missing: Set<UInt64> = []
-                for other in others where member.isLeader && nodes.get(ObjectKey(name: other.name)) == nil {
+                for other in others where member.isLeader && nodes.get(ObjectKey(name: other.name))?.runs(other) != true
+                {
                     if await !member.reaches(memberID: other.id) { missing.insert(other.id) }
                 }
                 for id in departures.departed(of: missing, now: self.clock.steady()) {
@@ -103,6 +104,13 @@ extension Cluster {
             guard !Task.isCancelled else { return }
             logger.warning("failed to reconcile", metadata: [LogKey.error: "\(error)"])
         }
+    }
+}
+
+extension CoreV1.Node {
+    /// False for another machine that has taken the name of the member's.
+    fileprivate func runs(_ member: Etcd.Member) -> Bool {
+        self.status.addresses.contains { own in member.peerURLs.contains { $0.hasPrefix("https://\(own.address):") } }
     }
 }
 

@@ -80,19 +80,29 @@ struct Cluster: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             try await self.console.step("API server") {
                 try await server.bind()
-                group.addPart("API server") { try await server.run() }
+                group.addPart("API server") { try await self.withVirtualIP(of: member) { try await server.run() } }
                 group.addTask { _ = try await self.readiness.report() }
                 // That there is an answer: parts end only by an error.
                 try await group.next()
             }
             didBegin()
             group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
-            if let address = self.options.virtualIP {
-                let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
-                group.addTask { try await self.supervise("virtual-ip") { try await holder.run { member.isLeader } } }
-            }
             try await group.next()
         }
+    }
+
+    /// Holds the virtual IP, as the store's leader, until `body` has ended: its last answers leave from that address.
+    private func withVirtualIP(of member: StoreMember, _ body: () async throws -> Void) async throws {
+        guard let address = self.options.virtualIP else { return try await body() }
+        let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
+        let logger = self.logger.of("virtual-ip")
+        // The bridge from cancellation, which would take the address away first.
+        let holding = Task { await holder.run(logger: logger) { member.isLeader } }
+        var failure: (any Error)?
+        do { try await body() } catch { failure = error }
+        holding.cancel()
+        await holding.value
+        if let failure { throw failure }
     }
 
     private var readiness: NodeReadiness {

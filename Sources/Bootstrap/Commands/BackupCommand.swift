@@ -9,8 +9,8 @@ struct BackupCommand: AsyncParsableCommand {
         commandName: "backup",
         abstract: "Save a running control plane's store, keys and flags in one verified archive.",
         discussion: """
-            Whoever can read the archive owns the cluster. Images and the data of volumes are not in it. For backups on \
-            a schedule see --backup-dir of `martlet up`, `init` and `join`.
+            Whoever can read the archive owns the cluster. Images and the data of volumes are not in it. For backups \
+            on a schedule see --backup-dir of `martlet up`, `init` and `join`.
             """
     )
 
@@ -26,6 +26,10 @@ struct BackupCommand: AsyncParsableCommand {
         }
         let name = BackupSchedule.fileName(node: options.nodeName, now: SystemWallClock().now())
         let path = Files.kind(of: "\(self.path)/.") == .directory ? "\(self.path)/\(name)" : self.path
+        // It is renamed into place, which would replace a device such as /dev/stdout.
+        guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: path)) else {
+            throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
+        }
         let archive = try await BackupArchive.make(at: path, of: options, store: store)
         Console().line("saved revision \(archive.revision) in \(path)")
     }

@@ -136,7 +136,7 @@ struct CertsCommand: AsyncParsableCommand {
                 _ = try await ClusterInfo(client)
                 try await UploadedCertificates.upload(keys, sealedWith: key, client)
                 try await client.create(record.secret)
-                return try await ClusterInfo.joinCommand(for: record.token, client)
+                return try await ClusterInfo.joinCommand(for: record, client)
             }
             Console().line("\(command) \(UploadedCertificates.joinFlags(key))")
         }

@@ -61,7 +61,7 @@ struct InitCommand: AsyncParsableCommand {
                 try await UploadedCertificates.upload(SharedKeys(directory: layout.pki), sealedWith: key, client)
             }
             try await client.create(record.secret)
-            return try await ClusterInfo.joinCommand(for: record.token, client)
+            return try await ClusterInfo.joinCommand(for: record, client)
         }
         guard !options.skippedPhases.contains(.showJoinCommand) else { return }
         if uploads {

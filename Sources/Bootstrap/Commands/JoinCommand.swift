@@ -54,8 +54,14 @@ struct JoinCommand: AsyncParsableCommand {
         let (console, logger) = (Console(), self.logging.logger())
         var own = try self.cluster.options()
         own.nodeAddress = self.cluster.nodeIP ?? endpoint.localAddress ?? own.nodeAddress
-        let info = try await console.step("discovery") {
-            try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
+        let info = try await console.step("discovery") { [isMember = ClusterLayout(own).hasStore] in
+            do {
+                return try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
+            } catch  where isMember {
+                let hint =
+                    "This machine has a member of the store, which the quorum may need: `martlet up --detach` starts it"
+                throw BootstrapError(.notReady, "\(error). \(hint)")
+            }
         }
         let isKnown = try self.hasJoinedBefore(own, info)
         if try await self.isRunningAlready(own, logger: logger) {

@@ -43,7 +43,8 @@ struct LeaveCommand: AsyncParsableCommand {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
             }
         } catch {
-            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): try again, or \(remedy)")
+            let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
+            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
         }
         try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).reset()
     }

@@ -23,18 +23,12 @@ struct RecoverCommand: AsyncParsableCommand {
             throw BootstrapError(.badOption, "this is the only control plane: `martlet up --detach` starts it")
         }
         let hasQuorum = try await console.step("looking for a quorum") {
-            await withTaskGroup(of: Bool.self) { group in
-                for url in [options.storeClientURL] + others.map(\.url) {
-                    group.addTask { (try? await membership.withClient(of: [url]) { try await $0.members() }) != nil }
-                }
-                defer { group.cancelAll() }
-                return await group.contains(true)
-            }
+            await membership.healthyCount(of: [options.storeClientURL] + others.map(\.url)) > 0
         }
         guard !hasQuorum else {
             throw BootstrapError(
                 .badOption,
-                "the store has a quorum, so nothing was changed: `kubectl delete node NAME` removes a lost control plane"
+                "the store has a quorum, so nothing was changed: `kubectl delete node` removes a lost control plane"
             )
         }
         let names = others.map(\.name).sorted()

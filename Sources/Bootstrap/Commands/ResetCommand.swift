@@ -26,6 +26,8 @@ struct ResetCommand: AsyncParsableCommand {
             for line in plan.lines { console.line("  \(line)") }
             try self.confirmation.ask(console, refusal: "nothing was removed")
         }
-        try await ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger()).reset()
+        let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
+        try await teardown.leaveStore(force: self.confirmation.force)
+        try await teardown.reset()
     }
 }

@@ -66,7 +66,7 @@ struct RestoreCommand: AsyncParsableCommand {
 
             The backup has other nodes. Workers that still run come back by themselves if this machine has an address \
             of a former control plane; else run `martlet stop` and the line of `martlet token create \
-            --print-join-command` on them. Delete those that are gone, so that their pods are replaced:
+            --print-join-command` on them. Delete those that are gone, and no others, so that their pods are replaced:
 
             kubectl delete node \(others.joined(separator: " "))
             """

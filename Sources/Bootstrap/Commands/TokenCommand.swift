@@ -44,7 +44,7 @@ struct TokenCommand: AsyncParsableCommand {
                 // A cluster that nobody can join is refused before there is a token.
                 _ = try await ClusterInfo(client)
                 try await client.create(record.secret)
-                let command = try await ClusterInfo.joinCommand(for: record.token, client)
+                let command = try await ClusterInfo.joinCommand(for: record, client)
                 return [printsCommand ? command : record.token.text]
             }
         }

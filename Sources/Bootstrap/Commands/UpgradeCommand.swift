@@ -15,14 +15,14 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
         @OptionGroup var logging: LoggingFlags
 
-        /// Prints the plan; throws where the version skew policy refuses it.
+        /// Prints the plan; throws where the version skew policy or the quorum speaks against it.
         func checked(_ console: Console) async throws -> NodeUpgrade {
             let upgrade = try NodeUpgrade(self.node.options(), to: self.program, logger: self.logging.logger())
             let (rows, objections) = try await upgrade.plan()
             for line in TextColumns(rows: rows, gap: 3).lines { console.line(line) }
             guard objections.isEmpty else {
                 let lines = objections.map { "\n  - \($0)" }.joined()
-                throw BootstrapError(.badOption, "the version skew policy refuses this, nothing was changed:\(lines)")
+                throw BootstrapError(.badOption, "the upgrade is refused, nothing was changed:\(lines)")
             }
             return upgrade
         }

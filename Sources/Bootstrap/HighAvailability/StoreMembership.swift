@@ -61,6 +61,16 @@ struct StoreMembership: Sendable {
         }
     }
 
+    /// The number of the members at these URLs that answer as part of a quorum.
+    func healthyCount(of urls: [String]) async -> Int {
+        await withTaskGroup(of: Bool.self) { group in
+            for url in urls {
+                group.addTask { (try? await self.withClient(of: [url]) { try await $0.members() }) != nil }
+            }
+            return await group.reduce(0) { $0 + ($1 ? 1 : 0) }
+        }
+    }
+
     /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it
     /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
     func join(at url: String, identity: ClusterIdentity) async throws {

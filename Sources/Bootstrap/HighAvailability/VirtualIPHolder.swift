@@ -1,5 +1,7 @@
 internal import Core
 internal import Linux
+internal import Logging
+internal import Proxy
 
 /// Holds `--control-plane-vip` on this machine for as long as its store is the Raft leader. That is one machine at a
 /// time, and one that reaches a quorum.
@@ -12,25 +14,48 @@ struct VirtualIPHolder: Sendable {
     let nodeAddress: String
     let clock: any WallClock
 
+    /// The reason why an address cannot move between this machine and its neighbours; nil if it can.
+    static func problem(of address: IPAddress) async -> String? {
+        let route = try? await Program("ip")?.output(["-oneline", "route", "get", "\(address)"])
+        // Broadcast addresses and the machine's own are named by their kind first.
+        guard route?.hasPrefix("\(address) dev ") != true else { return nil }
+        return "--control-plane-vip \(address) is not a free address on this machine's link"
+    }
+
     /// Runs until cancelled, and then gives the address up.
-    func run(while isLeader: () -> Bool) async throws {
+    func run(logger: Logger, while isLeader: () -> Bool) async {
+        var held: FloatingAddress?
+        var passes = 0
+        var failure: String?
+        repeat {
+            do {
+                if isLeader() {
+                    let floating = try held ?? self.floating()
+                    // After a failure the link is looked up anew.
+                    held = nil
+                    try floating.hold(seconds: Self.lifetimeSeconds)
+                    // Often while the former holder may still answer ARP, and then every ten seconds.
+                    if passes < 16 || passes.isMultiple(of: 40) { try? floating.announce() }
+                    (held, passes) = (floating, passes + 1)
+                } else {
+                    try? held?.release()
+                    (held, passes) = (nil, 0)
+                }
+                failure = nil
+            } catch {
+                if failure != "\(error)" {
+                    logger.error("failed to hold the virtual IP", metadata: [LogKey.error: "\(error)"])
+                }
+                failure = "\(error)"
+            }
+        } while (try? await self.clock.tick(every: Self.interval)) != nil
+        try? held?.release()
+    }
+
+    private func floating() throws -> FloatingAddress {
         guard let link = try HostLinks().link(withAddress: self.nodeAddress) else {
             throw BootstrapError(.notReady, "no link has the node's address \(self.nodeAddress)")
         }
-        let floating = FloatingAddress(self.address, on: link)
-        defer { try? floating.release() }
-        var passes = 0
-        while true {
-            if isLeader() {
-                try floating.hold(seconds: Self.lifetimeSeconds)
-                // Often while the former holder may still answer ARP, and then every ten seconds.
-                if passes < 16 || passes.isMultiple(of: 40) { try? floating.announce() }
-                passes += 1
-            } else if passes > 0 {
-                try floating.release()
-                passes = 0
-            }
-            try await self.clock.tick(every: Self.interval)
-        }
+        return FloatingAddress(self.address, on: link)
     }
 }

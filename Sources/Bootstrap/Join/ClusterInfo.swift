@@ -80,9 +80,13 @@ struct ClusterInfo {
     }
 
     /// The line to paste on another machine, once the token has signed: it works as soon as it is printed.
-    static func joinCommand(for token: BootstrapToken, _ client: KubernetesClient) async throws -> String {
+    static func joinCommand(for record: BootstrapToken.Record, _ client: KubernetesClient) async throws -> String {
+        let token = record.token
         var info = try await ClusterInfo(client)
         while !info.isSigned(by: token) {
+            guard record.allows(.signing, at: SystemWallClock().now()) else {
+                throw BootstrapError(.badOption, "the token has expired before it could be used: give it a longer TTL")
+            }
             try await SystemWallClock().sleep(for: .milliseconds(20))
             info = try await ClusterInfo(client)
         }

@@ -19,6 +19,7 @@ struct Preflight {
         case diskSpace = "DiskSpace"
         case leftovers = "Leftovers"
         case nameResolution = "NameResolution"
+        case virtualIP = "VirtualIP"
         case clock = "Clock"
         case versionSkew = "VersionSkew"
     }
@@ -56,6 +57,9 @@ struct Preflight {
         if let host = self.options.endpoint?.host, (try? await NameLookups.shared.addresses(of: host)) == nil {
             self.found[.nameResolution] = ["\(host) does not resolve: add it to DNS or to /etc/hosts"]
         }
+        if let address = self.options.virtualIP, let problem = await VirtualIPHolder.problem(of: address) {
+            self.found[.virtualIP] = [problem]
+        }
         guard !self.options.hasExternalNetwork else { return }
         let own = [self.options.bridgeName, self.options.tunnelName]
         for (name, link) in try HostLinks().links.sorted(by: { $0.key < $1.key }) where !own.contains(name) {
@@ -89,7 +93,7 @@ struct Preflight {
         case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
         case .diskSpace:
             return self.options.isWorker ? [] : [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
-        case .leftovers, .nameResolution, .clock, .versionSkew: return []
+        case .leftovers, .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
     }
 

@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Proxy
 
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.
@@ -37,7 +38,7 @@ struct BackgroundProcess {
             }
             guard clock.steady() < deadline else {
                 if self.killsOnTimeout {
-                    kill(child, SIGKILL)
+                    kill(-child, SIGKILL)
                     waitpid(child, &status, 0)
                     throw BootstrapError(.notReady, "it was not ready after \(self.timeout)")
                 }
@@ -85,7 +86,9 @@ struct BackgroundProcess {
         defer { for pointer in pointers { free(pointer) } }
         pointers.append(nil)
         var child: pid_t = 0
-        let result = posix_spawn(&child, self.program ?? "/proc/self/exe", &actions, &attributes, pointers, environ)
+        // By its own path where that still exists, so that the process has the program's name.
+        let own = Files.linkTarget(Program.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Program.ownPath
+        let result = posix_spawn(&child, self.program ?? own, &actions, &attributes, pointers, environ)
         guard result == 0 else {
             throw BootstrapError(.process, "start a process: \(String(cString: strerror(result)))")
         }

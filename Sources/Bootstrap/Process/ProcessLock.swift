@@ -4,8 +4,8 @@ internal import Glibc
 /// A file that one process holds locked as long as it lives; it says who holds it. The kernel releases it, however the
 /// process ends, so that a stale file never stops a start. Whoever can open the file can lock it: only its owner may.
 package struct ProcessLock: ~Copyable {
-    /// The grace period for a holder to exit on its own.
-    private static let endTime = Duration.seconds(10)
+    /// The grace period for a holder to exit on its own: longer than its servers wait for their clients.
+    private static let endTime = Duration.seconds(15)
 
     private let descriptor: CInt
 

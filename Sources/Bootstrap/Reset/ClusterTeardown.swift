@@ -32,7 +32,6 @@ struct ClusterTeardown {
     /// `martlet reset`: nothing stays.
     func reset() async throws {
         let layout = ClusterLayout(self.options)
-        await self.leaveStore()
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
@@ -84,7 +83,8 @@ struct ClusterTeardown {
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
 
     /// As `kubeadm reset` does: a member that is gone would count against the quorum of the others.
-    private func leaveStore() async {
+    /// - Parameter force: go on if the member cannot be removed.
+    func leaveStore(force: Bool) async throws {
         guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
             !membership.others.isEmpty
         else { return }
@@ -92,9 +92,17 @@ struct ClusterTeardown {
             try await membership.leave()
             self.console.line("This control plane was removed from the store's members.")
         } catch {
+            let problem = "this control plane cannot be removed from the store's members (\(error))"
+            guard force else {
+                throw BootstrapError(
+                    .notReady,
+                    "\(problem), and the others may need it for their quorum: start it and them, and try again. "
+                        + "--force removes it all the same"
+                )
+            }
             self.console.line(
-                "This control plane is still a member of the store (\(error)). If the cluster goes on, run "
-                    + "`kubectl delete node \(options.nodeName)` there."
+                "Warning: \(problem). If the cluster is to go on, run `kubectl delete node \(options.nodeName)` "
+                    + "or, without a quorum, `martlet recover` on a control plane that is left."
             )
         }
     }

@@ -67,7 +67,15 @@ struct NodeUpgrade {
             controlPlanes: controlPlanes,
             workers: workers
         )
-        return (rows, objections)
+        return (rows, objections + (try await self.quorumObjections()))
+    }
+
+    /// One or two control planes always pause for an upgrade; of more, the others must be able to go on.
+    private func quorumObjections() async throws -> [String] {
+        let membership = try StoreMembership(self.options, logger: self.logger)
+        let others = membership.others.map(\.url)
+        guard others.count > 1, await membership.healthyCount(of: others) <= (others.count + 1) / 2 else { return [] }
+        return ["the other control planes would have no quorum meanwhile: start those that are down first"]
     }
 
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
@@ -86,7 +94,7 @@ struct NodeUpgrade {
                 return try await BackupArchive.make(at: self.backupPath, of: self.options, store: store)
             }
             // An older program would find its port taken.
-            if try await Program(path: self.program).output(["up", "--help-hidden"]).contains("--listener-descriptor") {
+            if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
                 next.listener = try ProcessHandle.listener(ofPID: self.process, port: self.options.securePort)
             }
         }
@@ -132,8 +140,12 @@ struct NodeUpgrade {
         return arguments
     }
 
+    private static func output(of program: String, _ arguments: [String]) async throws -> String {
+        try await withStepTimeout(program) { try await Program(path: program).output(arguments) }
+    }
+
     private static func version(of program: String) async throws -> (text: String, minor: Int) {
-        let text = String(try await Program(path: program).output(["--version"]).prefix { !$0.isNewline })
+        let text = String(try await Self.output(of: program, ["--version"]).prefix { !$0.isNewline })
         guard text.hasPrefix("martlet "), let minor = VersionSkew.minor(in: text) else {
             throw BootstrapError(.badOption, "\(program) is not martlet")
         }

@@ -46,7 +46,7 @@ struct RoutePlan: Hashable, Sendable {
                 !configuration.podRange.contains(address)
             else { continue }
             if configuration.backend == .wireguard {
-                // Without a key there is a route all the same: the device drops what the default route would send plain.
+                // Also without a key: the device drops what the default route would send unencrypted.
                 self.routes[range] = Route(gateway: range.address, isTunnelled: true)
                 guard let key = node.wireGuardKey, self.peers[key] == nil else { continue }
                 self.peers[key] = Peer(address: address, podRange: range)

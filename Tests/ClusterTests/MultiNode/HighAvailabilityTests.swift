@@ -44,13 +44,20 @@ struct HighAvailabilityTests {
             done
             end_load
             echo "== pods"; diff <(echo "$before") <(pods) && echo same
+            echo "== stopped"
+            # A watch through the virtual IP ends cleanly, and holds nothing up.
+            victim=$(eventually leader); api '?watch=1' -N > $D/watch & watch=$!; until_true test -s $D/watch
+            at $victim stop >/dev/null; wait $watch; echo "watch $?"
+            other=$(eventually leader); at $other upgrade plan | tail -n 1; until_true node start $victim
             echo "== left"
             error at node-1 recover
             at node-3 leave | tail -n 1; eventually members_at node-1
             at node-4 leave | tail -n 1; eventually kubectl get nodes -o name
             echo "== recovered"
             k create configmap last >/dev/null
-            node stop node-2; at node-1 recover | grep -E 'only member|the members|delete node'
+            at node-2 stop >/dev/null
+            at node-2 reset --state-dir $D/state/nodes/node-2 | grep -o 'may need it for their quorum'
+            at node-1 recover | grep -E 'only member|the members|delete node'
             members_at node-1; eventually kubectl get configmap last -o name
             echo "== reset"
             $M reset $F | tail -n 1; ip -br link | cut -d ' ' -f 1 | sort | xargs; nft list tables; pgrep -c -f $D/data
@@ -60,6 +67,10 @@ struct HighAvailabilityTests {
             "members": "node-1 voter\nnode-2 voter\nnode-3 voter",
             "faults": Self.unharmed,
             "pods": "same",
+            "stopped": """
+            watch 0
+              - the other control planes would have no quorum meanwhile: start those that are down first
+            """,
             "left": """
             the store has a quorum, so nothing was changed
             Nothing of the cluster is left.
@@ -70,6 +81,7 @@ struct HighAvailabilityTests {
             node/node-2
             """,
             "recovered": """
+            may need it for their quorum
             node-1 becomes the store's only member. This loses:
               the members node-2, which must stay off until `martlet reset` has run on them
             To have their pods replaced now: kubectl delete node node-2
@@ -100,6 +112,7 @@ struct HighAvailabilityTests {
             echo "== load"; end_load
             echo "== pods"; diff <(echo "$before") <(pods) && echo same
             echo "== damaged"
+            mkfifo $D/pipe; error $M backup $D/pipe --data-dir $D/data | sed "s,$D,,"
             $M backup $D/backup.tar --data-dir $D/data >/dev/null; cp -a $D/data/images $D; $M reset $F >/dev/null
             tar -xf $D/backup.tar -C $D/new; (cd $D/new; sha256sum --quiet -c SHA256SUMS)
             head -c -20000 $D/backup.tar > $D/cut.tar; error $M restore $D/cut.tar $F | sed "s,$D,,"
@@ -119,7 +132,7 @@ struct HighAvailabilityTests {
             "rolled back": "the upgrade was rolled back\n/data/before-upgrade/martlet",
             "load": Self.unharmed,
             "pods": "same",
-            "damaged": "/cut.tar is damaged, or no backup",
+            "damaged": "\"/pipe\" is neither a regular file nor a directory\n/cut.tar is damaged, or no backup",
             "restored": "Yg==\n410\nother other other Running Running Running",
         ]
         KubectlScript.compare(output, expected)

@@ -121,7 +121,8 @@ struct MultiNodeTests {
                 $M init $F --upload-certs > $D/init 2>&1 || cat $D/init
                 interrupt() {
                     local step=$1; shift
-                    coproc JOIN { exec nsenter -t ${host[near]} -n -u $M "$@" --data-dir $D/near --state-dir $D/near-state; }
+                    local directories="--data-dir $D/near --state-dir $D/near-state"
+                    coproc JOIN { exec nsenter -t ${host[near]} -n -u $M "$@" $directories; }
                     local pid=$JOIN_PID; grep -qF -- "$step" <&${JOIN[0]}; kill -9 $pid; wait $pid
                 }
                 try() {
