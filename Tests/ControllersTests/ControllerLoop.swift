@@ -11,7 +11,7 @@ protocol Loop {
     var stores: [(GroupVersionResource?, [ObjectIndex])] { get }
     mutating func changed(_ resource: GroupVersionResource, _ change: ObjectChange, _ world: World)
     /// Works on one key; nil when none is due.
-    mutating func step(_ world: World, now: Instant) -> Reconciliation?
+    mutating func step(_ world: World, now: Instant, answer: (APIRequest) -> Inquiry.Answer) -> Reconciliation?
 }
 
 struct ControllerLoop<C: Controller>: Loop {
@@ -35,9 +35,10 @@ struct ControllerLoop<C: Controller>: Loop {
         }
     }
 
-    mutating func step(_ world: World, now: Instant) -> Reconciliation? {
+    mutating func step(_ world: World, now: Instant, answer: (APIRequest) -> Inquiry.Answer) -> Reconciliation? {
         guard case .key(let key) = self.queue.next(now: now) else { return nil }
-        let result = self.controller.reconcile(key, world, now: now)
+        var result = self.controller.reconcile(key, world, now: now)
+        while let inquiry = result.inquiry { result = inquiry.decide(inquiry.requests.map(answer)) }
         if let moment = result.requeueAt { self.queue.add(key, at: moment) }
         self.queue.finish(key)
         return result

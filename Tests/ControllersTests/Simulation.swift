@@ -100,9 +100,9 @@ struct Simulation {
         for _ in 0..<10_000 {
             var didWork = false
             for place in self.loops.indices {
-                guard var result = self.loops[place].step(self.world, now: self.now) else { continue }
+                let answer = self.answerer
+                guard let result = self.loops[place].step(self.world, now: self.now, answer: answer) else { continue }
                 didWork = true
-                while let inquiry = result.inquiry { result = inquiry.decide(inquiry.requests.map(self.answer)) }
                 for refusal in ControllerRights.refusals(of: result, by: self.loops[place].name) {
                     Issue.record("\(refusal)", sourceLocation: sourceLocation)
                 }
@@ -126,11 +126,13 @@ struct Simulation {
 
     // MARK: What a server does
 
-    private func answer(_ request: APIRequest) -> Inquiry.Answer {
-        let key = ObjectKey(namespace: request.namespace ?? "", name: request.name ?? "")
-        let answer =
-            request.subresource == "scale" ? self.scales[key]?.underlying.jsonValue : self.metrics[request.path]
-        return answer.map { .success($0) } ?? .failure(StatusError.notFound(request.resource.groupResource, key.name))
+    private var answerer: (APIRequest) -> Inquiry.Answer {
+        { [scales, metrics] request in
+            let key = ObjectKey(namespace: request.namespace ?? "", name: request.name ?? "")
+            let answer = request.subresource == "scale" ? scales[key]?.underlying.jsonValue : metrics[request.path]
+            let missing = StatusError.notFound(request.resource.groupResource, key.name)
+            return answer.map { .success($0) } ?? .failure(missing)
+        }
     }
 
     private mutating func carryOut(_ result: Reconciliation) {

@@ -5,7 +5,7 @@ import KubernetesClient
 import Testing
 import Wire
 
-struct AutoscalerTests {
+struct HorizontalAutoscalingTests {
     private static let key = ObjectKey(namespace: "default", name: "web")
     private static let cpuPath = "/apis/metrics.k8s.io/v1beta1/namespaces/default/pods?labelSelector=app%3Dweb"
     private static let cpu = """
@@ -21,8 +21,8 @@ struct AutoscalerTests {
     private struct Workload {
         var simulation = Simulation([HorizontalPodAutoscalerController()])
 
-        init(replicas: Int32, metrics: String = AutoscalerTests.cpu, behavior: String = "null") throws {
-            self.simulation.scales[AutoscalerTests.key] = AutoscalingV1.Scale {
+        init(replicas: Int32, metrics: String = HorizontalAutoscalingTests.cpu, behavior: String = "null") throws {
+            self.simulation.scales[HorizontalAutoscalingTests.key] = AutoscalingV1.Scale {
                 ($0.metadata.namespace, $0.metadata.name) = ("default", "web")
                 ($0.spec.replicas, $0.status.replicas, $0.status.selector) = (replicas, replicas, "app=web")
             }
@@ -52,7 +52,7 @@ struct AutoscalerTests {
                     "containers": [["name": "c", "usage": ["cpu": .string(amount)]]],
                 ]
             }
-            self.simulation.metrics[AutoscalerTests.cpuPath] = ["items": .array(items)]
+            self.simulation.metrics[HorizontalAutoscalingTests.cpuPath] = ["items": .array(items)]
         }
 
         /// The replicas after some more periods of 15 seconds.
@@ -61,11 +61,14 @@ struct AutoscalerTests {
                 self.simulation.advance(by: .seconds(15))
                 self.simulation.settle()
             }
-            return self.simulation.scales[AutoscalerTests.key]?.spec.replicas
+            return self.simulation.scales[HorizontalAutoscalingTests.key]?.spec.replicas
         }
 
         var reasons: [String] {
-            let autoscaler = self.simulation.world.get(AutoscalingV2.HorizontalPodAutoscaler.self, AutoscalerTests.key)
+            let autoscaler = self.simulation.world.get(
+                AutoscalingV2.HorizontalPodAutoscaler.self,
+                HorizontalAutoscalingTests.key
+            )
             return autoscaler?.status.conditions.map(\.reason) ?? []
         }
     }
