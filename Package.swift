@@ -305,8 +305,8 @@ let package = Package(
         tests(
             "ClusterTests",
             [
-                "Core", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer", "Kubelet",
-                "Bootstrap", "TestSupport", arguments, logging,
+                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer",
+                "Kubelet", "Bootstrap", "TestSupport", arguments, logging,
             ],
             resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
         ),

@@ -23,7 +23,7 @@ timed "a fourth node joins, to Ready" up --nodes 4
 row "a worker's anonymous memory" "$(awk '/^RssAnon/ { print int($2 / 1024) }' /proc/$(process_of node-4)/status) MiB"
 
 # The host's iperf3 and ping, in the network namespaces of two pods or of their nodes.
-up --sample
+up --detach --sample
 ${M%martlet}mctl scale deployment hello --replicas 8 >/dev/null; ${M%martlet}mctl rollout status deployment hello >/dev/null
 in_pod() { local name=$1; shift; node exec $name -- nsenter --net=$(ls -d $D/state/nodes/$name/netns/* | head -n 1) "$@"; }
 in_node() { local name=$1; shift; node exec $name -- "$@"; }

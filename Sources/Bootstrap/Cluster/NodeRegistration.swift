@@ -99,7 +99,11 @@ extension KubernetesClient {
 }
 
 extension CoreV1.Node {
-    var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil }
+    /// True if the node has asked for its deletion, and may have it.
+    var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil && self.mayLeave }
+
+    /// False with taints of an administrator's, which a node could shed by being deleted and registering again.
+    var mayLeave: Bool { self.spec.taints.allSatisfy { $0.key.hasPrefix("node.kubernetes.io/") } }
 }
 
 extension JSONValue {

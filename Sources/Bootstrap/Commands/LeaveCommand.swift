@@ -83,6 +83,9 @@ struct LeaveCommand: AsyncParsableCommand {
         try await KubernetesClient.with(kubeconfig: ClusterLayout(options).kubeletKubeconfig, logger: logger) {
             client in
             do {
+                guard try await client.get(CoreV1.Node.self, name: options.nodeName).mayLeave else {
+                    throw BootstrapError(.notPermitted, "only an administrator can delete a Node that has taints")
+                }
                 try await client.mark(node: options.nodeName, annotations: [NodeRegistration.leavingAnnotation: "true"])
                 while true {
                     _ = try await client.get(CoreV1.Node.self, name: options.nodeName)

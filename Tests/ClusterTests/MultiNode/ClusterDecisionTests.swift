@@ -1,6 +1,8 @@
 import Core
 import Identity
+import KubernetesAPI
 import Testing
+import Wire
 
 @testable import Bootstrap
 
@@ -74,6 +76,15 @@ struct ClusterDecisionTests {
         #expect(departures.departed(of: [1, 2], now: Self.now) == [])
         #expect(departures.departed(of: [1], now: Self.now + .seconds(14)) == [])
         #expect(departures.departed(of: [1, 2], now: Self.now + .seconds(15)) == [1])
+    }
+
+    @Test(arguments: [("node.kubernetes.io/unschedulable", true), ("example.com/untrusted", false)])
+    func aNodeCannotShedItsTaintsByLeaving(taint: String, isLeaving: Bool) {
+        let node = CoreV1.Node {
+            $0.metadata.annotations[NodeRegistration.leavingAnnotation] = "true"
+            $0.spec.taints = [CoreV1.Taint { $0.key = taint }]
+        }
+        #expect(node.isLeaving == isLeaving)
     }
 
     @Test func retentionSeesOnlyANodesOwnBackups() {
