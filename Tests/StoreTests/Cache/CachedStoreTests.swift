@@ -25,9 +25,9 @@ struct CachedStoreTests {
 
     @Test func whatIsRecentIsToldWithoutTheServer() async throws {
         try await Self.run { store, _, cluster in
+            // From now on, which makes it a watch of the copy: once the write is told, the copy has it.
+            let watch = try await store.watch(start: Self.key, end: [], from: 0)
             _ = try await store.put(Self.key, [1])
-            let watch = try await store.watch(start: Self.key, end: [], from: 1)
-            // Once the write is told, the copy has it.
             var batches = watch.makeAsyncIterator()
             #expect(try await batches.next()?.events.map(\.value.value) == [[1]])
             cluster.members[0].signal(SIGSTOP)
