@@ -28,7 +28,7 @@ struct AutoscalerPass: Sendable {
         (pass.scale, pass.resource, pass.status.currentReplicas) = (scale, resource, scale.spec.replicas)
         pass.set(
             "AbleToScale",
-            true,
+            to: true,
             reason: "SucceededGetScale",
             "the HPA controller was able to get the target's current scale"
         )
@@ -44,7 +44,7 @@ struct AutoscalerPass: Sendable {
             pass.status.desiredReplicas = 0
             pass.set(
                 "ScalingActive",
-                false,
+                to: false,
                 reason: "ScalingDisabled",
                 "scaling is disabled since the replica count of the target is zero"
             )
@@ -79,7 +79,7 @@ struct AutoscalerPass: Sendable {
         if let first = failures.first, largest?.replicas ?? -1 < self.current {
             self.set(
                 "ScalingActive",
-                false,
+                to: false,
                 reason: first.query.failureReason,
                 "the HPA was unable to compute the replica count: \(first.cause)"
             )
@@ -93,7 +93,7 @@ struct AutoscalerPass: Sendable {
         guard let largest else { return nil }
         self.set(
             "ScalingActive",
-            true,
+            to: true,
             reason: "ValidMetricFound",
             "the HPA was able to successfully calculate a replica count from \(largest.name)"
         )
@@ -103,8 +103,8 @@ struct AutoscalerPass: Sendable {
     /// Takes over what stabilization and limits have left of a proposal.
     mutating func follow(_ outcome: ScaleHistory.Outcome, of proposal: MetricQuery.Proposal) {
         let limit = outcome.limit ?? .withinRange
-        self.set("AbleToScale", true, reason: outcome.stabilization.reason, outcome.stabilization.message)
-        self.set("ScalingLimited", outcome.limit != nil, reason: limit.reason, limit.message)
+        self.set("AbleToScale", to: true, reason: outcome.stabilization.reason, outcome.stabilization.message)
+        self.set("ScalingLimited", to: outcome.limit != nil, reason: limit.reason, limit.message)
         guard outcome.replicas != self.current else {
             self.status.desiredReplicas = Int32(outcome.replicas)
             return
@@ -120,7 +120,7 @@ struct AutoscalerPass: Sendable {
         pass.warn("FailedGetScale", cause)
         pass.set(
             "AbleToScale",
-            false,
+            to: false,
             reason: "FailedGetScale",
             "the HPA controller was unable to get the target's current scale: \(cause)"
         )
@@ -137,7 +137,7 @@ struct AutoscalerPass: Sendable {
         )
         pass.set(
             "ScalingActive",
-            false,
+            to: false,
             reason: "InvalidSelector",
             text.isEmpty ? "the HPA target's scale is missing a selector" : invalid
         )
@@ -149,7 +149,7 @@ struct AutoscalerPass: Sendable {
         let text = "pods by selector \(selector.description) are controlled by multiple HPAs: [\(names)]"
         var pass = self
         for reason in ["AmbiguousSelector", "FailedComputeMetricsReplicas"] { pass.warn(reason, text) }
-        pass.set("ScalingActive", false, reason: "AmbiguousSelector", text)
+        pass.set("ScalingActive", to: false, reason: "AmbiguousSelector", text)
         return pass.reconciliation { _ in }
     }
 
@@ -197,14 +197,14 @@ struct AutoscalerPass: Sendable {
         if let failure {
             pass.set(
                 "AbleToScale",
-                false,
+                to: false,
                 reason: "FailedUpdateScale",
                 "the HPA controller was unable to update the target scale: \(failure)"
             )
         } else {
             pass.set(
                 "AbleToScale",
-                true,
+                to: true,
                 reason: "SucceededRescale",
                 "the HPA controller was able to update the target scale to \(replicas)"
             )
@@ -217,7 +217,7 @@ struct AutoscalerPass: Sendable {
         self.events.append(EventNote(object: self.autoscaler, type: .warning, reason: reason, message: message))
     }
 
-    private mutating func set(_ type: String, _ isTrue: Bool, reason: String, _ message: String) {
+    private mutating func set(_ type: String, to isTrue: Bool, reason: String, _ message: String) {
         let status = isTrue ? "True" : "False"
         let before = self.autoscaler.status.conditions.first { $0.type == type && $0.status == status }
         let condition = AutoscalingV2.HorizontalPodAutoscalerCondition {

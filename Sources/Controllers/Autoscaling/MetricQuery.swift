@@ -36,27 +36,27 @@ struct MetricQuery: Sendable {
     }
 
     var request: APIRequest {
-        func request(_ group: String, _ version: String, _ resource: String) -> APIRequest {
-            let resource = GroupVersionResource(group: group, version: version, resource: resource)
+        func request(_ group: String, resource: String) -> APIRequest {
+            let resource = GroupVersionResource(group: group, version: "v1beta1", resource: resource)
             return APIRequest(.list, resource, namespace: self.namespace)
         }
         if let source = self.metric.external {
-            var external = request("external.metrics.k8s.io", "v1beta1", PercentEncoding.encode(source.metric.name))
+            var external = request("external.metrics.k8s.io", resource: PercentEncoding.encode(source.metric.name))
             external.query = Self.query("labelSelector", source.metric)
             return external
         }
         guard let identifier = self.metric.pods?.metric ?? self.metric.object?.metric else {
-            var resources = request("metrics.k8s.io", "v1beta1", "pods")
+            var resources = request("metrics.k8s.io", resource: "pods")
             resources.query = [("labelSelector", self.selector)]
             return resources
         }
         // Adapters must serve v1beta1, and may serve no other.
-        var custom = request("custom.metrics.k8s.io", "v1beta1", self.described.map { "\($0.groupResource)" } ?? "pods")
+        var custom = request("custom.metrics.k8s.io", resource: self.described.map { "\($0.groupResource)" } ?? "pods")
         (custom.name, custom.subresource) = (
             self.metric.object?.describedObject.name ?? "*", PercentEncoding.encode(identifier.name)
         )
         if self.described == CoreV1.Namespace.resource {
-            custom = request("custom.metrics.k8s.io", "v1beta1", "metrics")
+            custom = request("custom.metrics.k8s.io", resource: "metrics")
             custom.name = identifier.name
         }
         if self.metric.pods != nil { custom.query = [("labelSelector", self.selector)] }
