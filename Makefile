@@ -48,7 +48,7 @@ build: deps ## Build everything for debugging.
 
 release: deps ## Build the programs for use.
 	@[ -e .build/release/martlet ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
-	    "modules: about 30 minutes of processor time, of which $$(nproc) cores share most."
+	    "modules: about 35 minutes of processor time, of which $$(nproc) cores share most."
 	swift build $(RELEASE_FLAGS) --product martlet
 	swift build $(RELEASE_FLAGS) --product mctl
 	swift build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
