@@ -67,6 +67,7 @@ struct WorkerNode: Sendable {
                 try await group.next()
             }
         } catch {
+            balancer.disconnectAll()
             await credentials.client.shutdown()
             throw error
         }

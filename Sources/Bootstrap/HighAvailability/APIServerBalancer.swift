@@ -20,6 +20,7 @@ final class APIServerBalancer: Sendable {
     private let clock: any WallClock
     private let logger: Logger
     private let servers: Mutex<[Server]>
+    private let relay = Mutex<TCPRelay?>(nil)
 
     private var saved: SavedLines { ClusterLayout(self.options).apiServers }
 
@@ -49,9 +50,16 @@ final class APIServerBalancer: Sendable {
         }
     }
 
+    /// Closes all connections: after a change of the node's address they would only time out.
+    func disconnectAll() {
+        guard let relay = self.relay.withLock({ $0 }) else { return }
+        for server in relay.connected { relay.disconnect(from: server) }
+    }
+
     /// Relays and checks until cancelled.
     func run(didBind: @escaping @Sendable () -> Void) async throws {
         let relay = TCPRelay { self.servers.withLock { $0 } }
+        self.relay.withLock { $0 = relay }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("relay") {
                 try await relay.run(host: "127.0.0.1", port: self.options.securePort) { _ in didBind() }
