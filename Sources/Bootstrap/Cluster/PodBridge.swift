@@ -13,16 +13,19 @@ struct PodBridge {
         let (name, gateway) = (self.options.bridgeName, self.options.podGateway)
         guard self.options.nodeAddress == gateway, !self.isInPlace else { return }
         if if_nametoindex(name) == 0 {
-            // A bridge without an address of its own changes it with every pod, which neighbours notice late.
-            let bytes = (IPAddress(gateway)?.bytes ?? []).map { String($0, radix: 16) }
-            let address = (["0a", "58"] + bytes).joined(separator: ":")
-            try await Self.ip("link", "add", "name", name, "address", address, "type", "bridge")
+            try await Self.ip("link", "add", "name", name, "address", Self.mac(for: gateway), "type", "bridge")
         }
         let network = "\(gateway)/\(self.options.nodePodRange.prefixLength)"
         try await Self.ip("address", "replace", network, "dev", name)
         try await Self.ip("link", "set", name, "up")
         // Packets to services must have a way to go before the proxy's rules can send them elsewhere.
         try await Self.ip("route", "replace", self.options.serviceRange.description, "dev", name)
+    }
+
+    /// A fixed MAC address for the bridge with this IP. One without changes it with every port, which neighbours notice
+    /// late.
+    static func mac(for address: String) -> String {
+        (["0a", "58"] + (IPAddress(address)?.bytes ?? []).map { String($0, radix: 16) }).joined(separator: ":")
     }
 
     /// True if the bridge has its address and both routes, which the kernel drops when it goes down.

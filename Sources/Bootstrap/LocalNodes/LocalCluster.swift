@@ -170,7 +170,7 @@ struct LocalCluster: Sendable {
         }
         try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note()
         try Files.write(Array("1".utf8), to: "/proc/sys/net/ipv4/ip_forward")
-        let mac = (["0a", "58"] + (IPAddress(own)?.bytes ?? []).map { String($0, radix: 16) }).joined(separator: ":")
+        let mac = PodBridge.mac(for: own)
         let commands = """
             \(if_nametoindex(self.bridge) == 0 ? "link add \(self.bridge) address \(mac) type bridge" : "")
             address replace \(own)/\(network.prefixLength) dev \(self.bridge)
