@@ -86,7 +86,7 @@ struct JoinCommand: AsyncParsableCommand {
             return
         }
         let layout = ClusterLayout(options)
-        try await ProcessLock.holding(path: layout.pidFile) {
+        try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
             try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
             if let keys = invitation.keys, let url = invitation.configuration.storeURL {

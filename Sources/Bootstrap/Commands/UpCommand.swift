@@ -34,6 +34,10 @@ struct UpCommand: AsyncParsableCommand {
     @Option(help: .hidden)
     var readyDescriptor: Int32?
 
+    /// The file descriptor of the `ProcessLock` that the starting command has taken for this process.
+    @Option(help: .hidden)
+    var lockDescriptor: Int32?
+
     /// The file descriptor of the API server's socket, which `martlet upgrade` has kept listening.
     @Option(help: .hidden)
     var listenerDescriptor: Int32?
@@ -72,6 +76,9 @@ struct UpCommand: AsyncParsableCommand {
 
     private func start() async throws {
         let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
+        let lock = try self.lockDescriptor.map {
+            try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
+        }
         var options = try self.options()
         options.forcesNewCluster = self.forceNewCluster
         if let number = self.listenerDescriptor {
@@ -83,15 +90,20 @@ struct UpCommand: AsyncParsableCommand {
         if let local = LocalCluster(options) { return try await local.start(console: console, withSample: self.sample) }
         let logger = self.logging.logger()
         let layout = ClusterLayout(options)
-        let holder = ProcessLock.holder(path: layout.pidFile)
+        let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
         let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
         if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
             console.line("The cluster is running already (process \(running.process)) and ready; nothing to do.")
         } else {
             try await Preflight(options: options).checkAndClaim()
             guard self.detach else {
-                let cluster = ForegroundCluster(options: options, console: console, logger: logger, report: report)
-                return try await cluster.run()
+                return try await ForegroundCluster(
+                    options: options,
+                    console: console,
+                    logger: logger,
+                    report: report,
+                    lock: lock
+                ).run()
             }
             let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
             try await BackgroundProcess(layout: layout, console: console).start(arguments)

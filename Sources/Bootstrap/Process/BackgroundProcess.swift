@@ -8,6 +8,8 @@ internal import Proxy
 struct BackgroundProcess {
     /// The number that a listening socket has in the new process.
     private static let listenerDescriptor: Int32 = 4
+    /// The number that the `ProcessLock` has in the new process.
+    private static let lockDescriptor: Int32 = 5
     private static let pollInterval = Duration.milliseconds(20)
 
     let layout: ClusterLayout
@@ -57,9 +59,16 @@ struct BackgroundProcess {
     private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
         arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
-        // Above the numbers that the new process is given, so that no dup2 closes it before its turn.
-        let listener = self.listener.map { fcntl($0.number, F_DUPFD_CLOEXEC, Self.listenerDescriptor + 1) }
-        defer { if let listener { close(listener) } }
+        // Another program may be of a version that takes the lock itself.
+        let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
+        // Above the numbers that the new process is given, so that no dup2 closes one before its turn.
+        let handedOn = [
+            (self.listener, Self.listenerDescriptor, "--listener-descriptor"),
+            (lock?.descriptor, Self.lockDescriptor, "--lock-descriptor"),
+        ].compactMap { descriptor, number, flag in
+            descriptor.map { (copy: fcntl($0.number, F_DUPFD_CLOEXEC, Self.lockDescriptor + 1), number, flag) }
+        }
+        defer { for (copy, _, _) in handedOn { close(copy) } }
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
@@ -73,9 +82,9 @@ struct BackgroundProcess {
         )
         posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)
         posix_spawn_file_actions_adddup2(&actions, report.number, ReadyReport.descriptor)
-        if let listener {
-            posix_spawn_file_actions_adddup2(&actions, listener, Self.listenerDescriptor)
-            arguments += ["--listener-descriptor", "\(Self.listenerDescriptor)"]
+        for (copy, number, flag) in handedOn {
+            posix_spawn_file_actions_adddup2(&actions, copy, number)
+            arguments += [flag, "\(number)"]
         }
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
@@ -92,6 +101,7 @@ struct BackgroundProcess {
         guard result == 0 else {
             throw BootstrapError(.process, "start a process: \(String(cString: strerror(result)))")
         }
+        try lock?.record(holder: child)
         return child
     }
 }

@@ -10,10 +10,12 @@ struct ForegroundCluster {
     let logger: Logger
     /// The file descriptor for reporting readiness, if anybody waits for it.
     let report: Descriptor?
+    /// The lock that the starting command has handed on, if any.
+    let lock: ProcessLock?
 
     func run() async throws {
         let layout = ClusterLayout(self.options)
-        try await ProcessLock.holding(path: layout.pidFile) { try await self.serve(layout) }
+        try await (self.lock ?? ProcessLock(path: layout.pidFile)).holding { try await self.serve(layout) }
     }
 
     private func serve(_ layout: ClusterLayout) async throws {

@@ -1,65 +1,76 @@
 internal import Core
 internal import Glibc
+internal import Linux
 
 /// A file that one process holds locked as long as it lives; it says who holds it. The kernel releases it, however the
 /// process ends, so that a stale file never stops a start. Whoever can open the file can lock it: only its owner may.
-package struct ProcessLock: ~Copyable {
+///
+/// A command takes the lock before it starts the node's process and hands it on, so that the node counts as running
+/// from its first moment, also when the command is killed.
+struct ProcessLock {
     /// The grace period for a holder to exit on its own: longer than its servers wait for their clients.
     private static let endTime = Duration.seconds(15)
 
-    private let descriptor: CInt
+    /// The open file. The lock lasts as long as any process has it.
+    let descriptor: Descriptor
 
-    /// Takes the lock; nil when another process holds it.
-    package init?(path: String) throws(BootstrapError) {
-        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else {
-            throw BootstrapError(.file, "open \(path): \(String(cString: strerror(errno)))")
-        }
+    /// Takes the lock for this process; throws when another holds it.
+    init(path: String) throws {
+        let number = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard number >= 0 else { throw SyscallError(call: "open", object: path, errno: errno) }
+        let descriptor = Descriptor(takingOwnership: number)
         // Of an earlier version it is open to all.
-        fchmod(descriptor, 0o600)
-        guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
-            close(descriptor)
-            return nil
+        fchmod(number, 0o600)
+        while flock(number, LOCK_EX | LOCK_NB) != 0 {
+            // A lock that can be shared is only that of `holder(path:)`, which lets go at once.
+            guard flock(number, LOCK_SH | LOCK_NB) == 0 else {
+                throw BootstrapError(.process, "another process has begun to run this cluster")
+            }
+            flock(number, LOCK_UN)
+            sched_yield()
         }
-        let text = Array("\(getpid())\n".utf8)
-        guard ftruncate(descriptor, 0) == 0, write(descriptor, text, text.count) == text.count else {
-            close(descriptor)
-            throw BootstrapError(.file, "write \(path): \(String(cString: strerror(errno)))")
-        }
+        try self.init(inherited: descriptor)
+    }
+
+    /// Takes over the lock that the parent process has handed on.
+    init(inherited descriptor: Descriptor) throws {
         self.descriptor = descriptor
+        try self.record(holder: getpid())
     }
 
-    deinit {
-        close(self.descriptor)
-    }
-
-    /// Runs `body` while no process can start the node; throws if one has.
-    static func holding(path: String, _ body: () async throws -> Void) async throws {
-        guard let lock = try ProcessLock(path: path) else {
-            throw BootstrapError(.process, "another process has begun to run this cluster")
+    /// Writes the holder's PID over the former, so that the file is never without one.
+    func record(holder: Int32) throws {
+        let (number, text) = (self.descriptor.number, Array("\(holder)\n".utf8))
+        guard pwrite(number, text, text.count, 0) == text.count, ftruncate(number, text.count) == 0 else {
+            throw SyscallError(call: "write", object: "the PID file", errno: errno)
         }
+    }
+
+    /// Runs `body`, and keeps the lock until it has returned.
+    func holding(_ body: () async throws -> Void) async rethrows {
         try await body()
-        withExtendedLifetime(lock) {}
+        withExtendedLifetime(self.descriptor) {}
     }
 
     /// Ends the lock holder, if there is one, and returns once it has let go.
     static func endHolder(path: String) async throws {
-        guard let process = Self.holder(path: path) else { return }
-        kill(process, SIGTERM)
         let clock = SystemWallClock()
         let deadline = clock.steady() + Self.endTime
-        while Self.holder(path: path) != nil {
+        var asked: Int32?
+        while let process = Self.holder(path: path) {
+            if process != asked { kill(process, SIGTERM) }
+            asked = process
             if clock.steady() > deadline { kill(process, SIGKILL) }
             try await clock.sleep(for: .milliseconds(20))
         }
     }
 
     /// The PID of the lock holder; nil when there is none.
-    package static func holder(path: String) -> Int32? {
+    static func holder(path: String) -> Int32? {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }
         defer { close(descriptor) }
-        if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { return nil }
+        if flock(descriptor, LOCK_SH | LOCK_NB) == 0 { return nil }
         var bytes = [UInt8](repeating: 0, count: 16)
         let count = read(descriptor, &bytes, bytes.count)
         guard count > 0 else { return nil }

@@ -42,7 +42,7 @@ struct RunningCluster {
         let deadline = clock.steady() + Self.patience
         while let problem = await self.problem() {
             let layout = ClusterLayout(self.options)
-            guard ProcessLock.holder(path: layout.pidFile) == self.process else { return false }
+            guard ProcessLock.holder(path: layout.pidFile) != nil else { return false }
             guard problem.mayPass, clock.steady() < deadline else {
                 let state = "the cluster is running (process \(self.process)), but is not ready: \(problem.text)"
                 throw BootstrapError(.notReady, "\(state); its log is \(layout.logFile)")

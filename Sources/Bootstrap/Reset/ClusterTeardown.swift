@@ -47,12 +47,8 @@ struct ClusterTeardown {
     /// Keeps `martlet up` from starting a cluster that is being taken down.
     private static func lock(_ layout: ClusterLayout) -> ProcessLock? {
         guard Files.exists(layout.pidFile) else { return nil }
-        do {
-            return try ProcessLock(path: layout.pidFile)
-        } catch {
-            // A full disk is no reason to leave the pods running.
-            return nil
-        }
+        // A full disk is no reason to leave the pods running.
+        return try? ProcessLock(path: layout.pidFile)
     }
 
     private func restoreHost(_ layout: ClusterLayout) async throws {

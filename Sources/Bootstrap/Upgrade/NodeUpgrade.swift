@@ -13,7 +13,8 @@ internal import Wire
 struct NodeUpgrade {
     /// The flags that are meant for one start only, and whether each has a value.
     private static let transientFlags = [
-        "--ready-descriptor": true, "--listener-descriptor": true, "--force-new-cluster": false,
+        "--ready-descriptor": true, "--listener-descriptor": true, "--lock-descriptor": true,
+        "--force-new-cluster": false,
     ]
 
     let options: ClusterOptions

@@ -72,7 +72,7 @@ struct PreflightTests {
         let others: Set = [
             // A flag with one value, and what is the start's or the process's own.
             "--audit-log-format", "--network-encryption", "--detach", "--sample", "--force-new-cluster",
-            "--ready-descriptor",
+            "--ready-descriptor", "--lock-descriptor",
             "--listener-descriptor", "--verbose", "--version", "--help",
         ]
         var options = try Self.options()

@@ -144,6 +144,22 @@ struct MultiNodeTests {
         KubectlScript.compare(output, ["worker": expected, "control plane": expected])
     }
 
+    /// The node's process is held back before it has run a line of its own, and the command that started it is killed.
+    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aNodeThatIsStartingCountsAsRunning() throws {
+        let output = try IsolatedMachine.run(
+            #"""
+            $M up --detach $F >/dev/null & command=$!
+            until child=$(pgrep -P $command -f ready-descriptor); do kill -0 $command || exit; done
+            kill -STOP $child; kill -9 $command; wait $command 2>/dev/null
+            echo "== lock"; flock -ns $D/state/martlet.pid echo free || echo held
+            kill -CONT $child
+            echo "== again"; $M up --detach $F | sed 's/[0-9]//g'
+            """#
+        )
+        let again = "The cluster is running already (process ) and ready; nothing to do."
+        KubectlScript.compare(output, ["lock": "held", "again": again])
+    }
+
     /// Such a node does not wait for its pod CIDR, which must not count as a change when it comes.
     @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinWithoutAPodNetwork() throws {
         let output = try IsolatedMachine.run(
