@@ -61,7 +61,9 @@ func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
-    "APIServer", "Bootstrap", "CEL", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim", "Store", "Transport",
+    "LocalVolumes",
+    "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
+    "Store", "Transport",
 ]
 
 let package = Package(
@@ -146,8 +148,11 @@ let package = Package(
                 nio, crypto, cryptoExtras, logging,
             ]
         ),
-        library("Scheduler", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", logging]),
-        library("Controllers", ["Core", "Wire", "KubernetesAPI", "Identity", "KubernetesClient", logging]),
+        library("Scheduler", ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", nio, logging, heap]),
+        library(
+            "Controllers",
+            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "RPC", "KubernetesClient", logging]
+        ),
         library(
             "Kubelet",
             [
@@ -168,13 +173,15 @@ let package = Package(
             ["Core", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
         ),
         library("DNS", ["Core", "KubernetesAPI", "DNSMessages", "Linux", "KubernetesClient", nio, nioPosix, logging]),
+        library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", nio, logging]),
+        library("LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nio, nioPosix, logging]),
         // Layer 6: faces
         library(
             "Bootstrap",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
                 "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", nio, arguments, logging, subprocess,
+                "Proxy", "DNS", "LocalVolumes", "CloudProvider", nio, arguments, logging, subprocess,
             ]
         ),
         library(
@@ -268,8 +275,8 @@ let package = Package(
         tests(
             "ControllersTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Identity", "Transport", "Store", "KubernetesClient", "APIServer",
-                "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
+                "Core", "Wire", "KubernetesAPI", "Identity", "Transport", "Store", "RPC", "KubernetesClient",
+                "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
             ]
         ),
         tests(
@@ -287,6 +294,8 @@ let package = Package(
                 nioPosix, logging,
             ]
         ),
+        tests("CloudProviderTests", ["Core", "Wire", "KubernetesAPI", "RPC", "CloudProvider", logging]),
+        tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
         tests("ShimTests", ["Wire", "Shim"]),
         tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "Proxy", logging]),
         tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "DNS", nio, nioPosix]),

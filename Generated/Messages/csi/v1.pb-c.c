@@ -1024,6 +1024,1230 @@ void   csi__v1__node_get_info_response__free_unpacked
   assert(message->base.descriptor == &csi__v1__node_get_info_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   csi__v1__get_plugin_info_request__init
+                     (Csi__V1__GetPluginInfoRequest         *message)
+{
+  static const Csi__V1__GetPluginInfoRequest init_value = CSI__V1__GET_PLUGIN_INFO_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__get_plugin_info_request__get_packed_size
+                     (const Csi__V1__GetPluginInfoRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__get_plugin_info_request__pack
+                     (const Csi__V1__GetPluginInfoRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__get_plugin_info_request__pack_to_buffer
+                     (const Csi__V1__GetPluginInfoRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__GetPluginInfoRequest *
+       csi__v1__get_plugin_info_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__GetPluginInfoRequest *)
+     protobuf_c_message_unpack (&csi__v1__get_plugin_info_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__get_plugin_info_request__free_unpacked
+                     (Csi__V1__GetPluginInfoRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__get_plugin_info_response__init
+                     (Csi__V1__GetPluginInfoResponse         *message)
+{
+  static const Csi__V1__GetPluginInfoResponse init_value = CSI__V1__GET_PLUGIN_INFO_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__get_plugin_info_response__get_packed_size
+                     (const Csi__V1__GetPluginInfoResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__get_plugin_info_response__pack
+                     (const Csi__V1__GetPluginInfoResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__get_plugin_info_response__pack_to_buffer
+                     (const Csi__V1__GetPluginInfoResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__GetPluginInfoResponse *
+       csi__v1__get_plugin_info_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__GetPluginInfoResponse *)
+     protobuf_c_message_unpack (&csi__v1__get_plugin_info_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__get_plugin_info_response__free_unpacked
+                     (Csi__V1__GetPluginInfoResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__get_plugin_info_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__get_plugin_capabilities_request__init
+                     (Csi__V1__GetPluginCapabilitiesRequest         *message)
+{
+  static const Csi__V1__GetPluginCapabilitiesRequest init_value = CSI__V1__GET_PLUGIN_CAPABILITIES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__get_plugin_capabilities_request__get_packed_size
+                     (const Csi__V1__GetPluginCapabilitiesRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__get_plugin_capabilities_request__pack
+                     (const Csi__V1__GetPluginCapabilitiesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__get_plugin_capabilities_request__pack_to_buffer
+                     (const Csi__V1__GetPluginCapabilitiesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__GetPluginCapabilitiesRequest *
+       csi__v1__get_plugin_capabilities_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__GetPluginCapabilitiesRequest *)
+     protobuf_c_message_unpack (&csi__v1__get_plugin_capabilities_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__get_plugin_capabilities_request__free_unpacked
+                     (Csi__V1__GetPluginCapabilitiesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__plugin_capability__service__init
+                     (Csi__V1__PluginCapability__Service         *message)
+{
+  static const Csi__V1__PluginCapability__Service init_value = CSI__V1__PLUGIN_CAPABILITY__SERVICE__INIT;
+  *message = init_value;
+}
+void   csi__v1__plugin_capability__volume_expansion__init
+                     (Csi__V1__PluginCapability__VolumeExpansion         *message)
+{
+  static const Csi__V1__PluginCapability__VolumeExpansion init_value = CSI__V1__PLUGIN_CAPABILITY__VOLUME_EXPANSION__INIT;
+  *message = init_value;
+}
+void   csi__v1__plugin_capability__init
+                     (Csi__V1__PluginCapability         *message)
+{
+  static const Csi__V1__PluginCapability init_value = CSI__V1__PLUGIN_CAPABILITY__INIT;
+  *message = init_value;
+}
+size_t csi__v1__plugin_capability__get_packed_size
+                     (const Csi__V1__PluginCapability *message)
+{
+  assert(message->base.descriptor == &csi__v1__plugin_capability__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__plugin_capability__pack
+                     (const Csi__V1__PluginCapability *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__plugin_capability__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__plugin_capability__pack_to_buffer
+                     (const Csi__V1__PluginCapability *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__plugin_capability__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__PluginCapability *
+       csi__v1__plugin_capability__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__PluginCapability *)
+     protobuf_c_message_unpack (&csi__v1__plugin_capability__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__plugin_capability__free_unpacked
+                     (Csi__V1__PluginCapability *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__plugin_capability__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__get_plugin_capabilities_response__init
+                     (Csi__V1__GetPluginCapabilitiesResponse         *message)
+{
+  static const Csi__V1__GetPluginCapabilitiesResponse init_value = CSI__V1__GET_PLUGIN_CAPABILITIES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__get_plugin_capabilities_response__get_packed_size
+                     (const Csi__V1__GetPluginCapabilitiesResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__get_plugin_capabilities_response__pack
+                     (const Csi__V1__GetPluginCapabilitiesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__get_plugin_capabilities_response__pack_to_buffer
+                     (const Csi__V1__GetPluginCapabilitiesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__GetPluginCapabilitiesResponse *
+       csi__v1__get_plugin_capabilities_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__GetPluginCapabilitiesResponse *)
+     protobuf_c_message_unpack (&csi__v1__get_plugin_capabilities_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__get_plugin_capabilities_response__free_unpacked
+                     (Csi__V1__GetPluginCapabilitiesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__get_plugin_capabilities_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__probe_request__init
+                     (Csi__V1__ProbeRequest         *message)
+{
+  static const Csi__V1__ProbeRequest init_value = CSI__V1__PROBE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__probe_request__get_packed_size
+                     (const Csi__V1__ProbeRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__probe_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__probe_request__pack
+                     (const Csi__V1__ProbeRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__probe_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__probe_request__pack_to_buffer
+                     (const Csi__V1__ProbeRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__probe_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ProbeRequest *
+       csi__v1__probe_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ProbeRequest *)
+     protobuf_c_message_unpack (&csi__v1__probe_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__probe_request__free_unpacked
+                     (Csi__V1__ProbeRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__probe_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__probe_response__init
+                     (Csi__V1__ProbeResponse         *message)
+{
+  static const Csi__V1__ProbeResponse init_value = CSI__V1__PROBE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__probe_response__get_packed_size
+                     (const Csi__V1__ProbeResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__probe_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__probe_response__pack
+                     (const Csi__V1__ProbeResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__probe_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__probe_response__pack_to_buffer
+                     (const Csi__V1__ProbeResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__probe_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ProbeResponse *
+       csi__v1__probe_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ProbeResponse *)
+     protobuf_c_message_unpack (&csi__v1__probe_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__probe_response__free_unpacked
+                     (Csi__V1__ProbeResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__probe_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__volume_content_source__snapshot_source__init
+                     (Csi__V1__VolumeContentSource__SnapshotSource         *message)
+{
+  static const Csi__V1__VolumeContentSource__SnapshotSource init_value = CSI__V1__VOLUME_CONTENT_SOURCE__SNAPSHOT_SOURCE__INIT;
+  *message = init_value;
+}
+void   csi__v1__volume_content_source__volume_source__init
+                     (Csi__V1__VolumeContentSource__VolumeSource         *message)
+{
+  static const Csi__V1__VolumeContentSource__VolumeSource init_value = CSI__V1__VOLUME_CONTENT_SOURCE__VOLUME_SOURCE__INIT;
+  *message = init_value;
+}
+void   csi__v1__volume_content_source__init
+                     (Csi__V1__VolumeContentSource         *message)
+{
+  static const Csi__V1__VolumeContentSource init_value = CSI__V1__VOLUME_CONTENT_SOURCE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__volume_content_source__get_packed_size
+                     (const Csi__V1__VolumeContentSource *message)
+{
+  assert(message->base.descriptor == &csi__v1__volume_content_source__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__volume_content_source__pack
+                     (const Csi__V1__VolumeContentSource *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__volume_content_source__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__volume_content_source__pack_to_buffer
+                     (const Csi__V1__VolumeContentSource *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__volume_content_source__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__VolumeContentSource *
+       csi__v1__volume_content_source__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__VolumeContentSource *)
+     protobuf_c_message_unpack (&csi__v1__volume_content_source__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__volume_content_source__free_unpacked
+                     (Csi__V1__VolumeContentSource *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__volume_content_source__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__topology_requirement__init
+                     (Csi__V1__TopologyRequirement         *message)
+{
+  static const Csi__V1__TopologyRequirement init_value = CSI__V1__TOPOLOGY_REQUIREMENT__INIT;
+  *message = init_value;
+}
+size_t csi__v1__topology_requirement__get_packed_size
+                     (const Csi__V1__TopologyRequirement *message)
+{
+  assert(message->base.descriptor == &csi__v1__topology_requirement__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__topology_requirement__pack
+                     (const Csi__V1__TopologyRequirement *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__topology_requirement__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__topology_requirement__pack_to_buffer
+                     (const Csi__V1__TopologyRequirement *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__topology_requirement__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__TopologyRequirement *
+       csi__v1__topology_requirement__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__TopologyRequirement *)
+     protobuf_c_message_unpack (&csi__v1__topology_requirement__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__topology_requirement__free_unpacked
+                     (Csi__V1__TopologyRequirement *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__topology_requirement__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__create_volume_request__parameters_entry__init
+                     (Csi__V1__CreateVolumeRequest__ParametersEntry         *message)
+{
+  static const Csi__V1__CreateVolumeRequest__ParametersEntry init_value = CSI__V1__CREATE_VOLUME_REQUEST__PARAMETERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   csi__v1__create_volume_request__init
+                     (Csi__V1__CreateVolumeRequest         *message)
+{
+  static const Csi__V1__CreateVolumeRequest init_value = CSI__V1__CREATE_VOLUME_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__create_volume_request__get_packed_size
+                     (const Csi__V1__CreateVolumeRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__create_volume_request__pack
+                     (const Csi__V1__CreateVolumeRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__create_volume_request__pack_to_buffer
+                     (const Csi__V1__CreateVolumeRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__CreateVolumeRequest *
+       csi__v1__create_volume_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__CreateVolumeRequest *)
+     protobuf_c_message_unpack (&csi__v1__create_volume_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__create_volume_request__free_unpacked
+                     (Csi__V1__CreateVolumeRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__create_volume_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__volume__volume_context_entry__init
+                     (Csi__V1__Volume__VolumeContextEntry         *message)
+{
+  static const Csi__V1__Volume__VolumeContextEntry init_value = CSI__V1__VOLUME__VOLUME_CONTEXT_ENTRY__INIT;
+  *message = init_value;
+}
+void   csi__v1__volume__init
+                     (Csi__V1__Volume         *message)
+{
+  static const Csi__V1__Volume init_value = CSI__V1__VOLUME__INIT;
+  *message = init_value;
+}
+size_t csi__v1__volume__get_packed_size
+                     (const Csi__V1__Volume *message)
+{
+  assert(message->base.descriptor == &csi__v1__volume__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__volume__pack
+                     (const Csi__V1__Volume *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__volume__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__volume__pack_to_buffer
+                     (const Csi__V1__Volume *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__volume__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__Volume *
+       csi__v1__volume__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__Volume *)
+     protobuf_c_message_unpack (&csi__v1__volume__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__volume__free_unpacked
+                     (Csi__V1__Volume *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__volume__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__create_volume_response__init
+                     (Csi__V1__CreateVolumeResponse         *message)
+{
+  static const Csi__V1__CreateVolumeResponse init_value = CSI__V1__CREATE_VOLUME_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__create_volume_response__get_packed_size
+                     (const Csi__V1__CreateVolumeResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__create_volume_response__pack
+                     (const Csi__V1__CreateVolumeResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__create_volume_response__pack_to_buffer
+                     (const Csi__V1__CreateVolumeResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__create_volume_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__CreateVolumeResponse *
+       csi__v1__create_volume_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__CreateVolumeResponse *)
+     protobuf_c_message_unpack (&csi__v1__create_volume_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__create_volume_response__free_unpacked
+                     (Csi__V1__CreateVolumeResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__create_volume_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__delete_volume_request__init
+                     (Csi__V1__DeleteVolumeRequest         *message)
+{
+  static const Csi__V1__DeleteVolumeRequest init_value = CSI__V1__DELETE_VOLUME_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__delete_volume_request__get_packed_size
+                     (const Csi__V1__DeleteVolumeRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__delete_volume_request__pack
+                     (const Csi__V1__DeleteVolumeRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__delete_volume_request__pack_to_buffer
+                     (const Csi__V1__DeleteVolumeRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__DeleteVolumeRequest *
+       csi__v1__delete_volume_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__DeleteVolumeRequest *)
+     protobuf_c_message_unpack (&csi__v1__delete_volume_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__delete_volume_request__free_unpacked
+                     (Csi__V1__DeleteVolumeRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__delete_volume_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__delete_volume_response__init
+                     (Csi__V1__DeleteVolumeResponse         *message)
+{
+  static const Csi__V1__DeleteVolumeResponse init_value = CSI__V1__DELETE_VOLUME_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__delete_volume_response__get_packed_size
+                     (const Csi__V1__DeleteVolumeResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__delete_volume_response__pack
+                     (const Csi__V1__DeleteVolumeResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__delete_volume_response__pack_to_buffer
+                     (const Csi__V1__DeleteVolumeResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__delete_volume_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__DeleteVolumeResponse *
+       csi__v1__delete_volume_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__DeleteVolumeResponse *)
+     protobuf_c_message_unpack (&csi__v1__delete_volume_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__delete_volume_response__free_unpacked
+                     (Csi__V1__DeleteVolumeResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__delete_volume_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__validate_volume_capabilities_request__init
+                     (Csi__V1__ValidateVolumeCapabilitiesRequest         *message)
+{
+  static const Csi__V1__ValidateVolumeCapabilitiesRequest init_value = CSI__V1__VALIDATE_VOLUME_CAPABILITIES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__validate_volume_capabilities_request__get_packed_size
+                     (const Csi__V1__ValidateVolumeCapabilitiesRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__validate_volume_capabilities_request__pack
+                     (const Csi__V1__ValidateVolumeCapabilitiesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__validate_volume_capabilities_request__pack_to_buffer
+                     (const Csi__V1__ValidateVolumeCapabilitiesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ValidateVolumeCapabilitiesRequest *
+       csi__v1__validate_volume_capabilities_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ValidateVolumeCapabilitiesRequest *)
+     protobuf_c_message_unpack (&csi__v1__validate_volume_capabilities_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__validate_volume_capabilities_request__free_unpacked
+                     (Csi__V1__ValidateVolumeCapabilitiesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__validate_volume_capabilities_response__confirmed__init
+                     (Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed         *message)
+{
+  static const Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed init_value = CSI__V1__VALIDATE_VOLUME_CAPABILITIES_RESPONSE__CONFIRMED__INIT;
+  *message = init_value;
+}
+void   csi__v1__validate_volume_capabilities_response__init
+                     (Csi__V1__ValidateVolumeCapabilitiesResponse         *message)
+{
+  static const Csi__V1__ValidateVolumeCapabilitiesResponse init_value = CSI__V1__VALIDATE_VOLUME_CAPABILITIES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__validate_volume_capabilities_response__get_packed_size
+                     (const Csi__V1__ValidateVolumeCapabilitiesResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__validate_volume_capabilities_response__pack
+                     (const Csi__V1__ValidateVolumeCapabilitiesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__validate_volume_capabilities_response__pack_to_buffer
+                     (const Csi__V1__ValidateVolumeCapabilitiesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ValidateVolumeCapabilitiesResponse *
+       csi__v1__validate_volume_capabilities_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ValidateVolumeCapabilitiesResponse *)
+     protobuf_c_message_unpack (&csi__v1__validate_volume_capabilities_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__validate_volume_capabilities_response__free_unpacked
+                     (Csi__V1__ValidateVolumeCapabilitiesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__validate_volume_capabilities_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__controller_get_capabilities_request__init
+                     (Csi__V1__ControllerGetCapabilitiesRequest         *message)
+{
+  static const Csi__V1__ControllerGetCapabilitiesRequest init_value = CSI__V1__CONTROLLER_GET_CAPABILITIES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__controller_get_capabilities_request__get_packed_size
+                     (const Csi__V1__ControllerGetCapabilitiesRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__controller_get_capabilities_request__pack
+                     (const Csi__V1__ControllerGetCapabilitiesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__controller_get_capabilities_request__pack_to_buffer
+                     (const Csi__V1__ControllerGetCapabilitiesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ControllerGetCapabilitiesRequest *
+       csi__v1__controller_get_capabilities_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ControllerGetCapabilitiesRequest *)
+     protobuf_c_message_unpack (&csi__v1__controller_get_capabilities_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__controller_get_capabilities_request__free_unpacked
+                     (Csi__V1__ControllerGetCapabilitiesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__controller_service_capability__rpc__init
+                     (Csi__V1__ControllerServiceCapability__RPC         *message)
+{
+  static const Csi__V1__ControllerServiceCapability__RPC init_value = CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__INIT;
+  *message = init_value;
+}
+void   csi__v1__controller_service_capability__init
+                     (Csi__V1__ControllerServiceCapability         *message)
+{
+  static const Csi__V1__ControllerServiceCapability init_value = CSI__V1__CONTROLLER_SERVICE_CAPABILITY__INIT;
+  *message = init_value;
+}
+size_t csi__v1__controller_service_capability__get_packed_size
+                     (const Csi__V1__ControllerServiceCapability *message)
+{
+  assert(message->base.descriptor == &csi__v1__controller_service_capability__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__controller_service_capability__pack
+                     (const Csi__V1__ControllerServiceCapability *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__controller_service_capability__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__controller_service_capability__pack_to_buffer
+                     (const Csi__V1__ControllerServiceCapability *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__controller_service_capability__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ControllerServiceCapability *
+       csi__v1__controller_service_capability__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ControllerServiceCapability *)
+     protobuf_c_message_unpack (&csi__v1__controller_service_capability__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__controller_service_capability__free_unpacked
+                     (Csi__V1__ControllerServiceCapability *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__controller_service_capability__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__controller_get_capabilities_response__init
+                     (Csi__V1__ControllerGetCapabilitiesResponse         *message)
+{
+  static const Csi__V1__ControllerGetCapabilitiesResponse init_value = CSI__V1__CONTROLLER_GET_CAPABILITIES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__controller_get_capabilities_response__get_packed_size
+                     (const Csi__V1__ControllerGetCapabilitiesResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__controller_get_capabilities_response__pack
+                     (const Csi__V1__ControllerGetCapabilitiesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__controller_get_capabilities_response__pack_to_buffer
+                     (const Csi__V1__ControllerGetCapabilitiesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ControllerGetCapabilitiesResponse *
+       csi__v1__controller_get_capabilities_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ControllerGetCapabilitiesResponse *)
+     protobuf_c_message_unpack (&csi__v1__controller_get_capabilities_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__controller_get_capabilities_response__free_unpacked
+                     (Csi__V1__ControllerGetCapabilitiesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__controller_get_capabilities_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__create_snapshot_request__parameters_entry__init
+                     (Csi__V1__CreateSnapshotRequest__ParametersEntry         *message)
+{
+  static const Csi__V1__CreateSnapshotRequest__ParametersEntry init_value = CSI__V1__CREATE_SNAPSHOT_REQUEST__PARAMETERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   csi__v1__create_snapshot_request__init
+                     (Csi__V1__CreateSnapshotRequest         *message)
+{
+  static const Csi__V1__CreateSnapshotRequest init_value = CSI__V1__CREATE_SNAPSHOT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__create_snapshot_request__get_packed_size
+                     (const Csi__V1__CreateSnapshotRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__create_snapshot_request__pack
+                     (const Csi__V1__CreateSnapshotRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__create_snapshot_request__pack_to_buffer
+                     (const Csi__V1__CreateSnapshotRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__CreateSnapshotRequest *
+       csi__v1__create_snapshot_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__CreateSnapshotRequest *)
+     protobuf_c_message_unpack (&csi__v1__create_snapshot_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__create_snapshot_request__free_unpacked
+                     (Csi__V1__CreateSnapshotRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__create_snapshot_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__snapshot__init
+                     (Csi__V1__Snapshot         *message)
+{
+  static const Csi__V1__Snapshot init_value = CSI__V1__SNAPSHOT__INIT;
+  *message = init_value;
+}
+size_t csi__v1__snapshot__get_packed_size
+                     (const Csi__V1__Snapshot *message)
+{
+  assert(message->base.descriptor == &csi__v1__snapshot__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__snapshot__pack
+                     (const Csi__V1__Snapshot *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__snapshot__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__snapshot__pack_to_buffer
+                     (const Csi__V1__Snapshot *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__snapshot__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__Snapshot *
+       csi__v1__snapshot__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__Snapshot *)
+     protobuf_c_message_unpack (&csi__v1__snapshot__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__snapshot__free_unpacked
+                     (Csi__V1__Snapshot *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__snapshot__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__create_snapshot_response__init
+                     (Csi__V1__CreateSnapshotResponse         *message)
+{
+  static const Csi__V1__CreateSnapshotResponse init_value = CSI__V1__CREATE_SNAPSHOT_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__create_snapshot_response__get_packed_size
+                     (const Csi__V1__CreateSnapshotResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__create_snapshot_response__pack
+                     (const Csi__V1__CreateSnapshotResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__create_snapshot_response__pack_to_buffer
+                     (const Csi__V1__CreateSnapshotResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__create_snapshot_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__CreateSnapshotResponse *
+       csi__v1__create_snapshot_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__CreateSnapshotResponse *)
+     protobuf_c_message_unpack (&csi__v1__create_snapshot_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__create_snapshot_response__free_unpacked
+                     (Csi__V1__CreateSnapshotResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__create_snapshot_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__delete_snapshot_request__init
+                     (Csi__V1__DeleteSnapshotRequest         *message)
+{
+  static const Csi__V1__DeleteSnapshotRequest init_value = CSI__V1__DELETE_SNAPSHOT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__delete_snapshot_request__get_packed_size
+                     (const Csi__V1__DeleteSnapshotRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__delete_snapshot_request__pack
+                     (const Csi__V1__DeleteSnapshotRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__delete_snapshot_request__pack_to_buffer
+                     (const Csi__V1__DeleteSnapshotRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__DeleteSnapshotRequest *
+       csi__v1__delete_snapshot_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__DeleteSnapshotRequest *)
+     protobuf_c_message_unpack (&csi__v1__delete_snapshot_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__delete_snapshot_request__free_unpacked
+                     (Csi__V1__DeleteSnapshotRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__delete_snapshot_response__init
+                     (Csi__V1__DeleteSnapshotResponse         *message)
+{
+  static const Csi__V1__DeleteSnapshotResponse init_value = CSI__V1__DELETE_SNAPSHOT_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__delete_snapshot_response__get_packed_size
+                     (const Csi__V1__DeleteSnapshotResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__delete_snapshot_response__pack
+                     (const Csi__V1__DeleteSnapshotResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__delete_snapshot_response__pack_to_buffer
+                     (const Csi__V1__DeleteSnapshotResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__DeleteSnapshotResponse *
+       csi__v1__delete_snapshot_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__DeleteSnapshotResponse *)
+     protobuf_c_message_unpack (&csi__v1__delete_snapshot_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__delete_snapshot_response__free_unpacked
+                     (Csi__V1__DeleteSnapshotResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__delete_snapshot_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__controller_expand_volume_request__init
+                     (Csi__V1__ControllerExpandVolumeRequest         *message)
+{
+  static const Csi__V1__ControllerExpandVolumeRequest init_value = CSI__V1__CONTROLLER_EXPAND_VOLUME_REQUEST__INIT;
+  *message = init_value;
+}
+size_t csi__v1__controller_expand_volume_request__get_packed_size
+                     (const Csi__V1__ControllerExpandVolumeRequest *message)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__controller_expand_volume_request__pack
+                     (const Csi__V1__ControllerExpandVolumeRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__controller_expand_volume_request__pack_to_buffer
+                     (const Csi__V1__ControllerExpandVolumeRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ControllerExpandVolumeRequest *
+       csi__v1__controller_expand_volume_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ControllerExpandVolumeRequest *)
+     protobuf_c_message_unpack (&csi__v1__controller_expand_volume_request__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__controller_expand_volume_request__free_unpacked
+                     (Csi__V1__ControllerExpandVolumeRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   csi__v1__controller_expand_volume_response__init
+                     (Csi__V1__ControllerExpandVolumeResponse         *message)
+{
+  static const Csi__V1__ControllerExpandVolumeResponse init_value = CSI__V1__CONTROLLER_EXPAND_VOLUME_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t csi__v1__controller_expand_volume_response__get_packed_size
+                     (const Csi__V1__ControllerExpandVolumeResponse *message)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t csi__v1__controller_expand_volume_response__pack
+                     (const Csi__V1__ControllerExpandVolumeResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t csi__v1__controller_expand_volume_response__pack_to_buffer
+                     (const Csi__V1__ControllerExpandVolumeResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Csi__V1__ControllerExpandVolumeResponse *
+       csi__v1__controller_expand_volume_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Csi__V1__ControllerExpandVolumeResponse *)
+     protobuf_c_message_unpack (&csi__v1__controller_expand_volume_response__descriptor,
+                                allocator, len, data);
+}
+void   csi__v1__controller_expand_volume_response__free_unpacked
+                     (Csi__V1__ControllerExpandVolumeResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &csi__v1__controller_expand_volume_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 #define csi__v1__volume_capability__block_volume__field_descriptors NULL
 #define csi__v1__volume_capability__block_volume__field_indices_by_name NULL
 #define csi__v1__volume_capability__block_volume__number_ranges NULL
@@ -2753,6 +3977,1653 @@ const ProtobufCMessageDescriptor csi__v1__node_get_info_response__descriptor =
   (ProtobufCMessageInit) csi__v1__node_get_info_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+#define csi__v1__get_plugin_info_request__field_descriptors NULL
+#define csi__v1__get_plugin_info_request__field_indices_by_name NULL
+#define csi__v1__get_plugin_info_request__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__get_plugin_info_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.GetPluginInfoRequest",
+  "GetPluginInfoRequest",
+  "Csi__V1__GetPluginInfoRequest",
+  "csi.v1",
+  sizeof(Csi__V1__GetPluginInfoRequest),
+  0,
+  csi__v1__get_plugin_info_request__field_descriptors,
+  csi__v1__get_plugin_info_request__field_indices_by_name,
+  0,  csi__v1__get_plugin_info_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__get_plugin_info_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__get_plugin_info_response__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__GetPluginInfoResponse, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "vendor_version",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__GetPluginInfoResponse, vendor_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__get_plugin_info_response__field_indices_by_name[] = {
+  0,   /* field[0] = name */
+  1,   /* field[1] = vendor_version */
+};
+static const ProtobufCIntRange csi__v1__get_plugin_info_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__get_plugin_info_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.GetPluginInfoResponse",
+  "GetPluginInfoResponse",
+  "Csi__V1__GetPluginInfoResponse",
+  "csi.v1",
+  sizeof(Csi__V1__GetPluginInfoResponse),
+  2,
+  csi__v1__get_plugin_info_response__field_descriptors,
+  csi__v1__get_plugin_info_response__field_indices_by_name,
+  1,  csi__v1__get_plugin_info_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__get_plugin_info_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define csi__v1__get_plugin_capabilities_request__field_descriptors NULL
+#define csi__v1__get_plugin_capabilities_request__field_indices_by_name NULL
+#define csi__v1__get_plugin_capabilities_request__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__get_plugin_capabilities_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.GetPluginCapabilitiesRequest",
+  "GetPluginCapabilitiesRequest",
+  "Csi__V1__GetPluginCapabilitiesRequest",
+  "csi.v1",
+  sizeof(Csi__V1__GetPluginCapabilitiesRequest),
+  0,
+  csi__v1__get_plugin_capabilities_request__field_descriptors,
+  csi__v1__get_plugin_capabilities_request__field_indices_by_name,
+  0,  csi__v1__get_plugin_capabilities_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__get_plugin_capabilities_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue csi__v1__plugin_capability__service__type__enum_values_by_number[3] =
+{
+  { "UNKNOWN", "CSI__V1__PLUGIN_CAPABILITY__SERVICE__TYPE__UNKNOWN", 0 },
+  { "CONTROLLER_SERVICE", "CSI__V1__PLUGIN_CAPABILITY__SERVICE__TYPE__CONTROLLER_SERVICE", 1 },
+  { "VOLUME_ACCESSIBILITY_CONSTRAINTS", "CSI__V1__PLUGIN_CAPABILITY__SERVICE__TYPE__VOLUME_ACCESSIBILITY_CONSTRAINTS", 2 },
+};
+static const ProtobufCIntRange csi__v1__plugin_capability__service__type__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex csi__v1__plugin_capability__service__type__enum_values_by_name[3] =
+{
+  { "CONTROLLER_SERVICE", 1 },
+  { "UNKNOWN", 0 },
+  { "VOLUME_ACCESSIBILITY_CONSTRAINTS", 2 },
+};
+const ProtobufCEnumDescriptor csi__v1__plugin_capability__service__type__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "csi.v1.PluginCapability.Service.Type",
+  "Type",
+  "Csi__V1__PluginCapability__Service__Type",
+  "csi.v1",
+  3,
+  csi__v1__plugin_capability__service__type__enum_values_by_number,
+  3,
+  csi__v1__plugin_capability__service__type__enum_values_by_name,
+  1,
+  csi__v1__plugin_capability__service__type__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor csi__v1__plugin_capability__service__field_descriptors[1] =
+{
+  {
+    "type",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Csi__V1__PluginCapability__Service, has_type),
+    offsetof(Csi__V1__PluginCapability__Service, type),
+    &csi__v1__plugin_capability__service__type__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__plugin_capability__service__field_indices_by_name[] = {
+  0,   /* field[0] = type */
+};
+static const ProtobufCIntRange csi__v1__plugin_capability__service__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__plugin_capability__service__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.PluginCapability.Service",
+  "Service",
+  "Csi__V1__PluginCapability__Service",
+  "csi.v1",
+  sizeof(Csi__V1__PluginCapability__Service),
+  1,
+  csi__v1__plugin_capability__service__field_descriptors,
+  csi__v1__plugin_capability__service__field_indices_by_name,
+  1,  csi__v1__plugin_capability__service__number_ranges,
+  (ProtobufCMessageInit) csi__v1__plugin_capability__service__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue csi__v1__plugin_capability__volume_expansion__type__enum_values_by_number[3] =
+{
+  { "UNKNOWN", "CSI__V1__PLUGIN_CAPABILITY__VOLUME_EXPANSION__TYPE__UNKNOWN", 0 },
+  { "ONLINE", "CSI__V1__PLUGIN_CAPABILITY__VOLUME_EXPANSION__TYPE__ONLINE", 1 },
+  { "OFFLINE", "CSI__V1__PLUGIN_CAPABILITY__VOLUME_EXPANSION__TYPE__OFFLINE", 2 },
+};
+static const ProtobufCIntRange csi__v1__plugin_capability__volume_expansion__type__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex csi__v1__plugin_capability__volume_expansion__type__enum_values_by_name[3] =
+{
+  { "OFFLINE", 2 },
+  { "ONLINE", 1 },
+  { "UNKNOWN", 0 },
+};
+const ProtobufCEnumDescriptor csi__v1__plugin_capability__volume_expansion__type__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "csi.v1.PluginCapability.VolumeExpansion.Type",
+  "Type",
+  "Csi__V1__PluginCapability__VolumeExpansion__Type",
+  "csi.v1",
+  3,
+  csi__v1__plugin_capability__volume_expansion__type__enum_values_by_number,
+  3,
+  csi__v1__plugin_capability__volume_expansion__type__enum_values_by_name,
+  1,
+  csi__v1__plugin_capability__volume_expansion__type__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor csi__v1__plugin_capability__volume_expansion__field_descriptors[1] =
+{
+  {
+    "type",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Csi__V1__PluginCapability__VolumeExpansion, has_type),
+    offsetof(Csi__V1__PluginCapability__VolumeExpansion, type),
+    &csi__v1__plugin_capability__volume_expansion__type__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__plugin_capability__volume_expansion__field_indices_by_name[] = {
+  0,   /* field[0] = type */
+};
+static const ProtobufCIntRange csi__v1__plugin_capability__volume_expansion__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__plugin_capability__volume_expansion__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.PluginCapability.VolumeExpansion",
+  "VolumeExpansion",
+  "Csi__V1__PluginCapability__VolumeExpansion",
+  "csi.v1",
+  sizeof(Csi__V1__PluginCapability__VolumeExpansion),
+  1,
+  csi__v1__plugin_capability__volume_expansion__field_descriptors,
+  csi__v1__plugin_capability__volume_expansion__field_indices_by_name,
+  1,  csi__v1__plugin_capability__volume_expansion__number_ranges,
+  (ProtobufCMessageInit) csi__v1__plugin_capability__volume_expansion__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__plugin_capability__field_descriptors[2] =
+{
+  {
+    "service",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__PluginCapability, service),
+    &csi__v1__plugin_capability__service__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_expansion",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__PluginCapability, volume_expansion),
+    &csi__v1__plugin_capability__volume_expansion__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__plugin_capability__field_indices_by_name[] = {
+  0,   /* field[0] = service */
+  1,   /* field[1] = volume_expansion */
+};
+static const ProtobufCIntRange csi__v1__plugin_capability__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__plugin_capability__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.PluginCapability",
+  "PluginCapability",
+  "Csi__V1__PluginCapability",
+  "csi.v1",
+  sizeof(Csi__V1__PluginCapability),
+  2,
+  csi__v1__plugin_capability__field_descriptors,
+  csi__v1__plugin_capability__field_indices_by_name,
+  1,  csi__v1__plugin_capability__number_ranges,
+  (ProtobufCMessageInit) csi__v1__plugin_capability__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__get_plugin_capabilities_response__field_descriptors[1] =
+{
+  {
+    "capabilities",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__GetPluginCapabilitiesResponse, n_capabilities),
+    offsetof(Csi__V1__GetPluginCapabilitiesResponse, capabilities),
+    &csi__v1__plugin_capability__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__get_plugin_capabilities_response__field_indices_by_name[] = {
+  0,   /* field[0] = capabilities */
+};
+static const ProtobufCIntRange csi__v1__get_plugin_capabilities_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__get_plugin_capabilities_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.GetPluginCapabilitiesResponse",
+  "GetPluginCapabilitiesResponse",
+  "Csi__V1__GetPluginCapabilitiesResponse",
+  "csi.v1",
+  sizeof(Csi__V1__GetPluginCapabilitiesResponse),
+  1,
+  csi__v1__get_plugin_capabilities_response__field_descriptors,
+  csi__v1__get_plugin_capabilities_response__field_indices_by_name,
+  1,  csi__v1__get_plugin_capabilities_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__get_plugin_capabilities_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define csi__v1__probe_request__field_descriptors NULL
+#define csi__v1__probe_request__field_indices_by_name NULL
+#define csi__v1__probe_request__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__probe_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ProbeRequest",
+  "ProbeRequest",
+  "Csi__V1__ProbeRequest",
+  "csi.v1",
+  sizeof(Csi__V1__ProbeRequest),
+  0,
+  csi__v1__probe_request__field_descriptors,
+  csi__v1__probe_request__field_indices_by_name,
+  0,  csi__v1__probe_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__probe_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__probe_response__field_descriptors[1] =
+{
+  {
+    "ready",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ProbeResponse, ready),
+    &google__protobuf__bool_value__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__probe_response__field_indices_by_name[] = {
+  0,   /* field[0] = ready */
+};
+static const ProtobufCIntRange csi__v1__probe_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__probe_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ProbeResponse",
+  "ProbeResponse",
+  "Csi__V1__ProbeResponse",
+  "csi.v1",
+  sizeof(Csi__V1__ProbeResponse),
+  1,
+  csi__v1__probe_response__field_descriptors,
+  csi__v1__probe_response__field_indices_by_name,
+  1,  csi__v1__probe_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__probe_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__volume_content_source__snapshot_source__field_descriptors[1] =
+{
+  {
+    "snapshot_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__VolumeContentSource__SnapshotSource, snapshot_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__volume_content_source__snapshot_source__field_indices_by_name[] = {
+  0,   /* field[0] = snapshot_id */
+};
+static const ProtobufCIntRange csi__v1__volume_content_source__snapshot_source__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__volume_content_source__snapshot_source__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.VolumeContentSource.SnapshotSource",
+  "SnapshotSource",
+  "Csi__V1__VolumeContentSource__SnapshotSource",
+  "csi.v1",
+  sizeof(Csi__V1__VolumeContentSource__SnapshotSource),
+  1,
+  csi__v1__volume_content_source__snapshot_source__field_descriptors,
+  csi__v1__volume_content_source__snapshot_source__field_indices_by_name,
+  1,  csi__v1__volume_content_source__snapshot_source__number_ranges,
+  (ProtobufCMessageInit) csi__v1__volume_content_source__snapshot_source__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__volume_content_source__volume_source__field_descriptors[1] =
+{
+  {
+    "volume_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__VolumeContentSource__VolumeSource, volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__volume_content_source__volume_source__field_indices_by_name[] = {
+  0,   /* field[0] = volume_id */
+};
+static const ProtobufCIntRange csi__v1__volume_content_source__volume_source__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__volume_content_source__volume_source__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.VolumeContentSource.VolumeSource",
+  "VolumeSource",
+  "Csi__V1__VolumeContentSource__VolumeSource",
+  "csi.v1",
+  sizeof(Csi__V1__VolumeContentSource__VolumeSource),
+  1,
+  csi__v1__volume_content_source__volume_source__field_descriptors,
+  csi__v1__volume_content_source__volume_source__field_indices_by_name,
+  1,  csi__v1__volume_content_source__volume_source__number_ranges,
+  (ProtobufCMessageInit) csi__v1__volume_content_source__volume_source__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__volume_content_source__field_descriptors[2] =
+{
+  {
+    "snapshot",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__VolumeContentSource, snapshot),
+    &csi__v1__volume_content_source__snapshot_source__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__VolumeContentSource, volume),
+    &csi__v1__volume_content_source__volume_source__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__volume_content_source__field_indices_by_name[] = {
+  0,   /* field[0] = snapshot */
+  1,   /* field[1] = volume */
+};
+static const ProtobufCIntRange csi__v1__volume_content_source__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__volume_content_source__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.VolumeContentSource",
+  "VolumeContentSource",
+  "Csi__V1__VolumeContentSource",
+  "csi.v1",
+  sizeof(Csi__V1__VolumeContentSource),
+  2,
+  csi__v1__volume_content_source__field_descriptors,
+  csi__v1__volume_content_source__field_indices_by_name,
+  1,  csi__v1__volume_content_source__number_ranges,
+  (ProtobufCMessageInit) csi__v1__volume_content_source__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__topology_requirement__field_descriptors[2] =
+{
+  {
+    "requisite",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__TopologyRequirement, n_requisite),
+    offsetof(Csi__V1__TopologyRequirement, requisite),
+    &csi__v1__topology__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "preferred",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__TopologyRequirement, n_preferred),
+    offsetof(Csi__V1__TopologyRequirement, preferred),
+    &csi__v1__topology__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__topology_requirement__field_indices_by_name[] = {
+  1,   /* field[1] = preferred */
+  0,   /* field[0] = requisite */
+};
+static const ProtobufCIntRange csi__v1__topology_requirement__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__topology_requirement__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.TopologyRequirement",
+  "TopologyRequirement",
+  "Csi__V1__TopologyRequirement",
+  "csi.v1",
+  sizeof(Csi__V1__TopologyRequirement),
+  2,
+  csi__v1__topology_requirement__field_descriptors,
+  csi__v1__topology_requirement__field_indices_by_name,
+  1,  csi__v1__topology_requirement__number_ranges,
+  (ProtobufCMessageInit) csi__v1__topology_requirement__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_volume_request__parameters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest__ParametersEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest__ParametersEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_volume_request__parameters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange csi__v1__create_volume_request__parameters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_volume_request__parameters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateVolumeRequest.ParametersEntry",
+  "ParametersEntry",
+  "Csi__V1__CreateVolumeRequest__ParametersEntry",
+  "csi.v1",
+  sizeof(Csi__V1__CreateVolumeRequest__ParametersEntry),
+  2,
+  csi__v1__create_volume_request__parameters_entry__field_descriptors,
+  csi__v1__create_volume_request__parameters_entry__field_indices_by_name,
+  1,  csi__v1__create_volume_request__parameters_entry__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_volume_request__parameters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_volume_request__field_descriptors[6] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "capacity_range",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest, capacity_range),
+    &csi__v1__capacity_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_capabilities",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__CreateVolumeRequest, n_volume_capabilities),
+    offsetof(Csi__V1__CreateVolumeRequest, volume_capabilities),
+    &csi__v1__volume_capability__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "parameters",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__CreateVolumeRequest, n_parameters),
+    offsetof(Csi__V1__CreateVolumeRequest, parameters),
+    &csi__v1__create_volume_request__parameters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_content_source",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest, volume_content_source),
+    &csi__v1__volume_content_source__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "accessibility_requirements",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeRequest, accessibility_requirements),
+    &csi__v1__topology_requirement__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_volume_request__field_indices_by_name[] = {
+  5,   /* field[5] = accessibility_requirements */
+  1,   /* field[1] = capacity_range */
+  0,   /* field[0] = name */
+  3,   /* field[3] = parameters */
+  2,   /* field[2] = volume_capabilities */
+  4,   /* field[4] = volume_content_source */
+};
+static const ProtobufCIntRange csi__v1__create_volume_request__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 6, 4 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_volume_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateVolumeRequest",
+  "CreateVolumeRequest",
+  "Csi__V1__CreateVolumeRequest",
+  "csi.v1",
+  sizeof(Csi__V1__CreateVolumeRequest),
+  6,
+  csi__v1__create_volume_request__field_descriptors,
+  csi__v1__create_volume_request__field_indices_by_name,
+  2,  csi__v1__create_volume_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_volume_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__volume__volume_context_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Volume__VolumeContextEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Volume__VolumeContextEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__volume__volume_context_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange csi__v1__volume__volume_context_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__volume__volume_context_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.Volume.VolumeContextEntry",
+  "VolumeContextEntry",
+  "Csi__V1__Volume__VolumeContextEntry",
+  "csi.v1",
+  sizeof(Csi__V1__Volume__VolumeContextEntry),
+  2,
+  csi__v1__volume__volume_context_entry__field_descriptors,
+  csi__v1__volume__volume_context_entry__field_indices_by_name,
+  1,  csi__v1__volume__volume_context_entry__number_ranges,
+  (ProtobufCMessageInit) csi__v1__volume__volume_context_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__volume__field_descriptors[5] =
+{
+  {
+    "capacity_bytes",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Csi__V1__Volume, has_capacity_bytes),
+    offsetof(Csi__V1__Volume, capacity_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_id",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Volume, volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_context",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__Volume, n_volume_context),
+    offsetof(Csi__V1__Volume, volume_context),
+    &csi__v1__volume__volume_context_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "content_source",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Volume, content_source),
+    &csi__v1__volume_content_source__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "accessible_topology",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__Volume, n_accessible_topology),
+    offsetof(Csi__V1__Volume, accessible_topology),
+    &csi__v1__topology__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__volume__field_indices_by_name[] = {
+  4,   /* field[4] = accessible_topology */
+  0,   /* field[0] = capacity_bytes */
+  3,   /* field[3] = content_source */
+  2,   /* field[2] = volume_context */
+  1,   /* field[1] = volume_id */
+};
+static const ProtobufCIntRange csi__v1__volume__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor csi__v1__volume__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.Volume",
+  "Volume",
+  "Csi__V1__Volume",
+  "csi.v1",
+  sizeof(Csi__V1__Volume),
+  5,
+  csi__v1__volume__field_descriptors,
+  csi__v1__volume__field_indices_by_name,
+  1,  csi__v1__volume__number_ranges,
+  (ProtobufCMessageInit) csi__v1__volume__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_volume_response__field_descriptors[1] =
+{
+  {
+    "volume",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateVolumeResponse, volume),
+    &csi__v1__volume__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_volume_response__field_indices_by_name[] = {
+  0,   /* field[0] = volume */
+};
+static const ProtobufCIntRange csi__v1__create_volume_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_volume_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateVolumeResponse",
+  "CreateVolumeResponse",
+  "Csi__V1__CreateVolumeResponse",
+  "csi.v1",
+  sizeof(Csi__V1__CreateVolumeResponse),
+  1,
+  csi__v1__create_volume_response__field_descriptors,
+  csi__v1__create_volume_response__field_indices_by_name,
+  1,  csi__v1__create_volume_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_volume_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__delete_volume_request__field_descriptors[1] =
+{
+  {
+    "volume_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__DeleteVolumeRequest, volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__delete_volume_request__field_indices_by_name[] = {
+  0,   /* field[0] = volume_id */
+};
+static const ProtobufCIntRange csi__v1__delete_volume_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__delete_volume_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.DeleteVolumeRequest",
+  "DeleteVolumeRequest",
+  "Csi__V1__DeleteVolumeRequest",
+  "csi.v1",
+  sizeof(Csi__V1__DeleteVolumeRequest),
+  1,
+  csi__v1__delete_volume_request__field_descriptors,
+  csi__v1__delete_volume_request__field_indices_by_name,
+  1,  csi__v1__delete_volume_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__delete_volume_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define csi__v1__delete_volume_response__field_descriptors NULL
+#define csi__v1__delete_volume_response__field_indices_by_name NULL
+#define csi__v1__delete_volume_response__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__delete_volume_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.DeleteVolumeResponse",
+  "DeleteVolumeResponse",
+  "Csi__V1__DeleteVolumeResponse",
+  "csi.v1",
+  sizeof(Csi__V1__DeleteVolumeResponse),
+  0,
+  csi__v1__delete_volume_response__field_descriptors,
+  csi__v1__delete_volume_response__field_indices_by_name,
+  0,  csi__v1__delete_volume_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__delete_volume_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__validate_volume_capabilities_request__field_descriptors[2] =
+{
+  {
+    "volume_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesRequest, volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "volume_capabilities",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesRequest, n_volume_capabilities),
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesRequest, volume_capabilities),
+    &csi__v1__volume_capability__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__validate_volume_capabilities_request__field_indices_by_name[] = {
+  1,   /* field[1] = volume_capabilities */
+  0,   /* field[0] = volume_id */
+};
+static const ProtobufCIntRange csi__v1__validate_volume_capabilities_request__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 3, 1 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__validate_volume_capabilities_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ValidateVolumeCapabilitiesRequest",
+  "ValidateVolumeCapabilitiesRequest",
+  "Csi__V1__ValidateVolumeCapabilitiesRequest",
+  "csi.v1",
+  sizeof(Csi__V1__ValidateVolumeCapabilitiesRequest),
+  2,
+  csi__v1__validate_volume_capabilities_request__field_descriptors,
+  csi__v1__validate_volume_capabilities_request__field_indices_by_name,
+  2,  csi__v1__validate_volume_capabilities_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__validate_volume_capabilities_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__validate_volume_capabilities_response__confirmed__field_descriptors[1] =
+{
+  {
+    "volume_capabilities",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed, n_volume_capabilities),
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed, volume_capabilities),
+    &csi__v1__volume_capability__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__validate_volume_capabilities_response__confirmed__field_indices_by_name[] = {
+  0,   /* field[0] = volume_capabilities */
+};
+static const ProtobufCIntRange csi__v1__validate_volume_capabilities_response__confirmed__number_ranges[1 + 1] =
+{
+  { 2, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__validate_volume_capabilities_response__confirmed__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ValidateVolumeCapabilitiesResponse.Confirmed",
+  "Confirmed",
+  "Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed",
+  "csi.v1",
+  sizeof(Csi__V1__ValidateVolumeCapabilitiesResponse__Confirmed),
+  1,
+  csi__v1__validate_volume_capabilities_response__confirmed__field_descriptors,
+  csi__v1__validate_volume_capabilities_response__confirmed__field_indices_by_name,
+  1,  csi__v1__validate_volume_capabilities_response__confirmed__number_ranges,
+  (ProtobufCMessageInit) csi__v1__validate_volume_capabilities_response__confirmed__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__validate_volume_capabilities_response__field_descriptors[2] =
+{
+  {
+    "confirmed",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesResponse, confirmed),
+    &csi__v1__validate_volume_capabilities_response__confirmed__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ValidateVolumeCapabilitiesResponse, message),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__validate_volume_capabilities_response__field_indices_by_name[] = {
+  0,   /* field[0] = confirmed */
+  1,   /* field[1] = message */
+};
+static const ProtobufCIntRange csi__v1__validate_volume_capabilities_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__validate_volume_capabilities_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ValidateVolumeCapabilitiesResponse",
+  "ValidateVolumeCapabilitiesResponse",
+  "Csi__V1__ValidateVolumeCapabilitiesResponse",
+  "csi.v1",
+  sizeof(Csi__V1__ValidateVolumeCapabilitiesResponse),
+  2,
+  csi__v1__validate_volume_capabilities_response__field_descriptors,
+  csi__v1__validate_volume_capabilities_response__field_indices_by_name,
+  1,  csi__v1__validate_volume_capabilities_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__validate_volume_capabilities_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define csi__v1__controller_get_capabilities_request__field_descriptors NULL
+#define csi__v1__controller_get_capabilities_request__field_indices_by_name NULL
+#define csi__v1__controller_get_capabilities_request__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__controller_get_capabilities_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerGetCapabilitiesRequest",
+  "ControllerGetCapabilitiesRequest",
+  "Csi__V1__ControllerGetCapabilitiesRequest",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerGetCapabilitiesRequest),
+  0,
+  csi__v1__controller_get_capabilities_request__field_descriptors,
+  csi__v1__controller_get_capabilities_request__field_indices_by_name,
+  0,  csi__v1__controller_get_capabilities_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_get_capabilities_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue csi__v1__controller_service_capability__rpc__type__enum_values_by_number[6] =
+{
+  { "UNKNOWN", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__UNKNOWN", 0 },
+  { "CREATE_DELETE_VOLUME", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__CREATE_DELETE_VOLUME", 1 },
+  { "CREATE_DELETE_SNAPSHOT", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__CREATE_DELETE_SNAPSHOT", 5 },
+  { "CLONE_VOLUME", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__CLONE_VOLUME", 7 },
+  { "EXPAND_VOLUME", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__EXPAND_VOLUME", 9 },
+  { "SINGLE_NODE_MULTI_WRITER", "CSI__V1__CONTROLLER_SERVICE_CAPABILITY__RPC__TYPE__SINGLE_NODE_MULTI_WRITER", 13 },
+};
+static const ProtobufCIntRange csi__v1__controller_service_capability__rpc__type__value_ranges[] = {
+{0, 0},{5, 2},{7, 3},{9, 4},{13, 5},{0, 6}
+};
+static const ProtobufCEnumValueIndex csi__v1__controller_service_capability__rpc__type__enum_values_by_name[6] =
+{
+  { "CLONE_VOLUME", 3 },
+  { "CREATE_DELETE_SNAPSHOT", 2 },
+  { "CREATE_DELETE_VOLUME", 1 },
+  { "EXPAND_VOLUME", 4 },
+  { "SINGLE_NODE_MULTI_WRITER", 5 },
+  { "UNKNOWN", 0 },
+};
+const ProtobufCEnumDescriptor csi__v1__controller_service_capability__rpc__type__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerServiceCapability.RPC.Type",
+  "Type",
+  "Csi__V1__ControllerServiceCapability__RPC__Type",
+  "csi.v1",
+  6,
+  csi__v1__controller_service_capability__rpc__type__enum_values_by_number,
+  6,
+  csi__v1__controller_service_capability__rpc__type__enum_values_by_name,
+  5,
+  csi__v1__controller_service_capability__rpc__type__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor csi__v1__controller_service_capability__rpc__field_descriptors[1] =
+{
+  {
+    "type",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Csi__V1__ControllerServiceCapability__RPC, has_type),
+    offsetof(Csi__V1__ControllerServiceCapability__RPC, type),
+    &csi__v1__controller_service_capability__rpc__type__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__controller_service_capability__rpc__field_indices_by_name[] = {
+  0,   /* field[0] = type */
+};
+static const ProtobufCIntRange csi__v1__controller_service_capability__rpc__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__controller_service_capability__rpc__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerServiceCapability.RPC",
+  "RPC",
+  "Csi__V1__ControllerServiceCapability__RPC",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerServiceCapability__RPC),
+  1,
+  csi__v1__controller_service_capability__rpc__field_descriptors,
+  csi__v1__controller_service_capability__rpc__field_indices_by_name,
+  1,  csi__v1__controller_service_capability__rpc__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_service_capability__rpc__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__controller_service_capability__field_descriptors[1] =
+{
+  {
+    "rpc",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ControllerServiceCapability, rpc),
+    &csi__v1__controller_service_capability__rpc__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__controller_service_capability__field_indices_by_name[] = {
+  0,   /* field[0] = rpc */
+};
+static const ProtobufCIntRange csi__v1__controller_service_capability__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__controller_service_capability__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerServiceCapability",
+  "ControllerServiceCapability",
+  "Csi__V1__ControllerServiceCapability",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerServiceCapability),
+  1,
+  csi__v1__controller_service_capability__field_descriptors,
+  csi__v1__controller_service_capability__field_indices_by_name,
+  1,  csi__v1__controller_service_capability__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_service_capability__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__controller_get_capabilities_response__field_descriptors[1] =
+{
+  {
+    "capabilities",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__ControllerGetCapabilitiesResponse, n_capabilities),
+    offsetof(Csi__V1__ControllerGetCapabilitiesResponse, capabilities),
+    &csi__v1__controller_service_capability__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__controller_get_capabilities_response__field_indices_by_name[] = {
+  0,   /* field[0] = capabilities */
+};
+static const ProtobufCIntRange csi__v1__controller_get_capabilities_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__controller_get_capabilities_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerGetCapabilitiesResponse",
+  "ControllerGetCapabilitiesResponse",
+  "Csi__V1__ControllerGetCapabilitiesResponse",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerGetCapabilitiesResponse),
+  1,
+  csi__v1__controller_get_capabilities_response__field_descriptors,
+  csi__v1__controller_get_capabilities_response__field_indices_by_name,
+  1,  csi__v1__controller_get_capabilities_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_get_capabilities_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_snapshot_request__parameters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateSnapshotRequest__ParametersEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateSnapshotRequest__ParametersEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_snapshot_request__parameters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange csi__v1__create_snapshot_request__parameters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_snapshot_request__parameters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateSnapshotRequest.ParametersEntry",
+  "ParametersEntry",
+  "Csi__V1__CreateSnapshotRequest__ParametersEntry",
+  "csi.v1",
+  sizeof(Csi__V1__CreateSnapshotRequest__ParametersEntry),
+  2,
+  csi__v1__create_snapshot_request__parameters_entry__field_descriptors,
+  csi__v1__create_snapshot_request__parameters_entry__field_indices_by_name,
+  1,  csi__v1__create_snapshot_request__parameters_entry__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_snapshot_request__parameters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_snapshot_request__field_descriptors[3] =
+{
+  {
+    "source_volume_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateSnapshotRequest, source_volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateSnapshotRequest, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "parameters",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Csi__V1__CreateSnapshotRequest, n_parameters),
+    offsetof(Csi__V1__CreateSnapshotRequest, parameters),
+    &csi__v1__create_snapshot_request__parameters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_snapshot_request__field_indices_by_name[] = {
+  1,   /* field[1] = name */
+  2,   /* field[2] = parameters */
+  0,   /* field[0] = source_volume_id */
+};
+static const ProtobufCIntRange csi__v1__create_snapshot_request__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 4, 2 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_snapshot_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateSnapshotRequest",
+  "CreateSnapshotRequest",
+  "Csi__V1__CreateSnapshotRequest",
+  "csi.v1",
+  sizeof(Csi__V1__CreateSnapshotRequest),
+  3,
+  csi__v1__create_snapshot_request__field_descriptors,
+  csi__v1__create_snapshot_request__field_indices_by_name,
+  2,  csi__v1__create_snapshot_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_snapshot_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__snapshot__field_descriptors[5] =
+{
+  {
+    "size_bytes",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Csi__V1__Snapshot, has_size_bytes),
+    offsetof(Csi__V1__Snapshot, size_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "snapshot_id",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Snapshot, snapshot_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source_volume_id",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Snapshot, source_volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "creation_time",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__Snapshot, creation_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ready_to_use",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Csi__V1__Snapshot, has_ready_to_use),
+    offsetof(Csi__V1__Snapshot, ready_to_use),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__snapshot__field_indices_by_name[] = {
+  3,   /* field[3] = creation_time */
+  4,   /* field[4] = ready_to_use */
+  0,   /* field[0] = size_bytes */
+  1,   /* field[1] = snapshot_id */
+  2,   /* field[2] = source_volume_id */
+};
+static const ProtobufCIntRange csi__v1__snapshot__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor csi__v1__snapshot__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.Snapshot",
+  "Snapshot",
+  "Csi__V1__Snapshot",
+  "csi.v1",
+  sizeof(Csi__V1__Snapshot),
+  5,
+  csi__v1__snapshot__field_descriptors,
+  csi__v1__snapshot__field_indices_by_name,
+  1,  csi__v1__snapshot__number_ranges,
+  (ProtobufCMessageInit) csi__v1__snapshot__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__create_snapshot_response__field_descriptors[1] =
+{
+  {
+    "snapshot",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__CreateSnapshotResponse, snapshot),
+    &csi__v1__snapshot__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__create_snapshot_response__field_indices_by_name[] = {
+  0,   /* field[0] = snapshot */
+};
+static const ProtobufCIntRange csi__v1__create_snapshot_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__create_snapshot_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.CreateSnapshotResponse",
+  "CreateSnapshotResponse",
+  "Csi__V1__CreateSnapshotResponse",
+  "csi.v1",
+  sizeof(Csi__V1__CreateSnapshotResponse),
+  1,
+  csi__v1__create_snapshot_response__field_descriptors,
+  csi__v1__create_snapshot_response__field_indices_by_name,
+  1,  csi__v1__create_snapshot_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__create_snapshot_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__delete_snapshot_request__field_descriptors[1] =
+{
+  {
+    "snapshot_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__DeleteSnapshotRequest, snapshot_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__delete_snapshot_request__field_indices_by_name[] = {
+  0,   /* field[0] = snapshot_id */
+};
+static const ProtobufCIntRange csi__v1__delete_snapshot_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor csi__v1__delete_snapshot_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.DeleteSnapshotRequest",
+  "DeleteSnapshotRequest",
+  "Csi__V1__DeleteSnapshotRequest",
+  "csi.v1",
+  sizeof(Csi__V1__DeleteSnapshotRequest),
+  1,
+  csi__v1__delete_snapshot_request__field_descriptors,
+  csi__v1__delete_snapshot_request__field_indices_by_name,
+  1,  csi__v1__delete_snapshot_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__delete_snapshot_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define csi__v1__delete_snapshot_response__field_descriptors NULL
+#define csi__v1__delete_snapshot_response__field_indices_by_name NULL
+#define csi__v1__delete_snapshot_response__number_ranges NULL
+const ProtobufCMessageDescriptor csi__v1__delete_snapshot_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.DeleteSnapshotResponse",
+  "DeleteSnapshotResponse",
+  "Csi__V1__DeleteSnapshotResponse",
+  "csi.v1",
+  sizeof(Csi__V1__DeleteSnapshotResponse),
+  0,
+  csi__v1__delete_snapshot_response__field_descriptors,
+  csi__v1__delete_snapshot_response__field_indices_by_name,
+  0,  csi__v1__delete_snapshot_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__delete_snapshot_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__controller_expand_volume_request__field_descriptors[2] =
+{
+  {
+    "volume_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ControllerExpandVolumeRequest, volume_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "capacity_range",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Csi__V1__ControllerExpandVolumeRequest, capacity_range),
+    &csi__v1__capacity_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__controller_expand_volume_request__field_indices_by_name[] = {
+  1,   /* field[1] = capacity_range */
+  0,   /* field[0] = volume_id */
+};
+static const ProtobufCIntRange csi__v1__controller_expand_volume_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__controller_expand_volume_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerExpandVolumeRequest",
+  "ControllerExpandVolumeRequest",
+  "Csi__V1__ControllerExpandVolumeRequest",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerExpandVolumeRequest),
+  2,
+  csi__v1__controller_expand_volume_request__field_descriptors,
+  csi__v1__controller_expand_volume_request__field_indices_by_name,
+  1,  csi__v1__controller_expand_volume_request__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_expand_volume_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor csi__v1__controller_expand_volume_response__field_descriptors[2] =
+{
+  {
+    "capacity_bytes",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Csi__V1__ControllerExpandVolumeResponse, has_capacity_bytes),
+    offsetof(Csi__V1__ControllerExpandVolumeResponse, capacity_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "node_expansion_required",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Csi__V1__ControllerExpandVolumeResponse, has_node_expansion_required),
+    offsetof(Csi__V1__ControllerExpandVolumeResponse, node_expansion_required),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned csi__v1__controller_expand_volume_response__field_indices_by_name[] = {
+  0,   /* field[0] = capacity_bytes */
+  1,   /* field[1] = node_expansion_required */
+};
+static const ProtobufCIntRange csi__v1__controller_expand_volume_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor csi__v1__controller_expand_volume_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "csi.v1.ControllerExpandVolumeResponse",
+  "ControllerExpandVolumeResponse",
+  "Csi__V1__ControllerExpandVolumeResponse",
+  "csi.v1",
+  sizeof(Csi__V1__ControllerExpandVolumeResponse),
+  2,
+  csi__v1__controller_expand_volume_response__field_descriptors,
+  csi__v1__controller_expand_volume_response__field_indices_by_name,
+  1,  csi__v1__controller_expand_volume_response__number_ranges,
+  (ProtobufCMessageInit) csi__v1__controller_expand_volume_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCMethodDescriptor csi__v1__node__method_descriptors[8] =
 {
   { "NodeStageVolume", &csi__v1__node_stage_volume_request__descriptor, &csi__v1__node_stage_volume_response__descriptor },
@@ -2854,5 +5725,151 @@ void csi__v1__node__init (Csi__V1__Node_Service *service,
 {
   protobuf_c_service_generated_init (&service->base,
                                      &csi__v1__node__descriptor,
+                                     (ProtobufCServiceDestroy) destroy);
+}
+static const ProtobufCMethodDescriptor csi__v1__identity__method_descriptors[3] =
+{
+  { "GetPluginInfo", &csi__v1__get_plugin_info_request__descriptor, &csi__v1__get_plugin_info_response__descriptor },
+  { "GetPluginCapabilities", &csi__v1__get_plugin_capabilities_request__descriptor, &csi__v1__get_plugin_capabilities_response__descriptor },
+  { "Probe", &csi__v1__probe_request__descriptor, &csi__v1__probe_response__descriptor },
+};
+const unsigned csi__v1__identity__method_indices_by_name[] = {
+  1,        /* GetPluginCapabilities */
+  0,        /* GetPluginInfo */
+  2         /* Probe */
+};
+const ProtobufCServiceDescriptor csi__v1__identity__descriptor =
+{
+  PROTOBUF_C__SERVICE_DESCRIPTOR_MAGIC,
+  "csi.v1.Identity",
+  "Identity",
+  "Csi__V1__Identity",
+  "csi.v1",
+  3,
+  csi__v1__identity__method_descriptors,
+  csi__v1__identity__method_indices_by_name
+};
+void csi__v1__identity__get_plugin_info(ProtobufCService *service,
+                                        const Csi__V1__GetPluginInfoRequest *input,
+                                        Csi__V1__GetPluginInfoResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__identity__descriptor);
+  service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__identity__get_plugin_capabilities(ProtobufCService *service,
+                                                const Csi__V1__GetPluginCapabilitiesRequest *input,
+                                                Csi__V1__GetPluginCapabilitiesResponse_Closure closure,
+                                                void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__identity__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__identity__probe(ProtobufCService *service,
+                              const Csi__V1__ProbeRequest *input,
+                              Csi__V1__ProbeResponse_Closure closure,
+                              void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__identity__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__identity__init (Csi__V1__Identity_Service *service,
+                              Csi__V1__Identity_ServiceDestroy destroy)
+{
+  protobuf_c_service_generated_init (&service->base,
+                                     &csi__v1__identity__descriptor,
+                                     (ProtobufCServiceDestroy) destroy);
+}
+static const ProtobufCMethodDescriptor csi__v1__controller__method_descriptors[7] =
+{
+  { "CreateVolume", &csi__v1__create_volume_request__descriptor, &csi__v1__create_volume_response__descriptor },
+  { "DeleteVolume", &csi__v1__delete_volume_request__descriptor, &csi__v1__delete_volume_response__descriptor },
+  { "ValidateVolumeCapabilities", &csi__v1__validate_volume_capabilities_request__descriptor, &csi__v1__validate_volume_capabilities_response__descriptor },
+  { "ControllerGetCapabilities", &csi__v1__controller_get_capabilities_request__descriptor, &csi__v1__controller_get_capabilities_response__descriptor },
+  { "CreateSnapshot", &csi__v1__create_snapshot_request__descriptor, &csi__v1__create_snapshot_response__descriptor },
+  { "DeleteSnapshot", &csi__v1__delete_snapshot_request__descriptor, &csi__v1__delete_snapshot_response__descriptor },
+  { "ControllerExpandVolume", &csi__v1__controller_expand_volume_request__descriptor, &csi__v1__controller_expand_volume_response__descriptor },
+};
+const unsigned csi__v1__controller__method_indices_by_name[] = {
+  6,        /* ControllerExpandVolume */
+  3,        /* ControllerGetCapabilities */
+  4,        /* CreateSnapshot */
+  0,        /* CreateVolume */
+  5,        /* DeleteSnapshot */
+  1,        /* DeleteVolume */
+  2         /* ValidateVolumeCapabilities */
+};
+const ProtobufCServiceDescriptor csi__v1__controller__descriptor =
+{
+  PROTOBUF_C__SERVICE_DESCRIPTOR_MAGIC,
+  "csi.v1.Controller",
+  "Controller",
+  "Csi__V1__Controller",
+  "csi.v1",
+  7,
+  csi__v1__controller__method_descriptors,
+  csi__v1__controller__method_indices_by_name
+};
+void csi__v1__controller__create_volume(ProtobufCService *service,
+                                        const Csi__V1__CreateVolumeRequest *input,
+                                        Csi__V1__CreateVolumeResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__delete_volume(ProtobufCService *service,
+                                        const Csi__V1__DeleteVolumeRequest *input,
+                                        Csi__V1__DeleteVolumeResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__validate_volume_capabilities(ProtobufCService *service,
+                                                       const Csi__V1__ValidateVolumeCapabilitiesRequest *input,
+                                                       Csi__V1__ValidateVolumeCapabilitiesResponse_Closure closure,
+                                                       void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__controller_get_capabilities(ProtobufCService *service,
+                                                      const Csi__V1__ControllerGetCapabilitiesRequest *input,
+                                                      Csi__V1__ControllerGetCapabilitiesResponse_Closure closure,
+                                                      void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__create_snapshot(ProtobufCService *service,
+                                          const Csi__V1__CreateSnapshotRequest *input,
+                                          Csi__V1__CreateSnapshotResponse_Closure closure,
+                                          void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__delete_snapshot(ProtobufCService *service,
+                                          const Csi__V1__DeleteSnapshotRequest *input,
+                                          Csi__V1__DeleteSnapshotResponse_Closure closure,
+                                          void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__controller_expand_volume(ProtobufCService *service,
+                                                   const Csi__V1__ControllerExpandVolumeRequest *input,
+                                                   Csi__V1__ControllerExpandVolumeResponse_Closure closure,
+                                                   void *closure_data)
+{
+  assert(service->descriptor == &csi__v1__controller__descriptor);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void csi__v1__controller__init (Csi__V1__Controller_Service *service,
+                                Csi__V1__Controller_ServiceDestroy destroy)
+{
+  protobuf_c_service_generated_init (&service->base,
+                                     &csi__v1__controller__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }

@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Google__Protobuf__Any Google__Protobuf__Any;
 typedef struct Google__Protobuf__Timestamp Google__Protobuf__Timestamp;
 typedef struct Google__Protobuf__Empty Google__Protobuf__Empty;
+typedef struct Google__Protobuf__BoolValue Google__Protobuf__BoolValue;
 
 
 /* --- enums --- */
@@ -58,6 +59,17 @@ struct  Google__Protobuf__Empty
 #define GOOGLE__PROTOBUF__EMPTY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&google__protobuf__empty__descriptor) \
      }
+
+
+struct  Google__Protobuf__BoolValue
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean has_value;
+  protobuf_c_boolean value;
+};
+#define GOOGLE__PROTOBUF__BOOL_VALUE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&google__protobuf__bool_value__descriptor) \
+    , 0, 0 }
 
 
 /* Google__Protobuf__Any methods */
@@ -117,6 +129,25 @@ Google__Protobuf__Empty *
 void   google__protobuf__empty__free_unpacked
                      (Google__Protobuf__Empty *message,
                       ProtobufCAllocator *allocator);
+/* Google__Protobuf__BoolValue methods */
+void   google__protobuf__bool_value__init
+                     (Google__Protobuf__BoolValue         *message);
+size_t google__protobuf__bool_value__get_packed_size
+                     (const Google__Protobuf__BoolValue   *message);
+size_t google__protobuf__bool_value__pack
+                     (const Google__Protobuf__BoolValue   *message,
+                      uint8_t             *out);
+size_t google__protobuf__bool_value__pack_to_buffer
+                     (const Google__Protobuf__BoolValue   *message,
+                      ProtobufCBuffer     *buffer);
+Google__Protobuf__BoolValue *
+       google__protobuf__bool_value__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   google__protobuf__bool_value__free_unpacked
+                     (Google__Protobuf__BoolValue *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Google__Protobuf__Any_Closure)
@@ -128,6 +159,9 @@ typedef void (*Google__Protobuf__Timestamp_Closure)
 typedef void (*Google__Protobuf__Empty_Closure)
                  (const Google__Protobuf__Empty *message,
                   void *closure_data);
+typedef void (*Google__Protobuf__BoolValue_Closure)
+                 (const Google__Protobuf__BoolValue *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -137,6 +171,7 @@ typedef void (*Google__Protobuf__Empty_Closure)
 extern const ProtobufCMessageDescriptor google__protobuf__any__descriptor;
 extern const ProtobufCMessageDescriptor google__protobuf__timestamp__descriptor;
 extern const ProtobufCMessageDescriptor google__protobuf__empty__descriptor;
+extern const ProtobufCMessageDescriptor google__protobuf__bool_value__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -7,7 +7,7 @@ package enum AuthorizationV1 {}
 extension AuthorizationV1 {
     /// k8s.io.api.authorization.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -18,7 +18,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.FieldSelectorAttributes
     package struct FieldSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rawSelector: String {
@@ -33,7 +33,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.LabelSelectorAttributes
     package struct LabelSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rawSelector: String {
@@ -48,7 +48,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.LocalSubjectAccessReview
     package struct LocalSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -67,7 +67,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.NonResourceAttributes
     package struct NonResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -82,7 +82,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.NonResourceRule
     package struct NonResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -97,7 +97,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.ResourceAttributes
     package struct ResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -140,7 +140,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.ResourceRule
     package struct ResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -163,7 +163,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReview
     package struct SelfSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -182,7 +182,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReviewSpec
     package struct SelfSubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
@@ -197,7 +197,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReview
     package struct SelfSubjectRulesReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -216,7 +216,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReviewSpec
     package struct SelfSubjectRulesReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -227,7 +227,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReview
     package struct SubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -246,7 +246,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReviewSpec
     package struct SubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
@@ -277,7 +277,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReviewStatus
     package struct SubjectAccessReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allowed: Bool {
@@ -300,7 +300,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectRulesReviewStatus
     package struct SubjectRulesReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceRules: [AuthorizationV1.ResourceRule] {

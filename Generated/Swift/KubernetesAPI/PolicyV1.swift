@@ -7,7 +7,7 @@ package enum PolicyV1 {}
 extension PolicyV1 {
     /// k8s.io.api.policy.v1.Eviction
     package struct Eviction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -22,7 +22,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudget
     package struct PodDisruptionBudget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -41,7 +41,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetList
     package struct PodDisruptionBudgetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -56,7 +56,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetSpec
     package struct PodDisruptionBudgetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var minAvailable: IntStr.IntOrString? {
@@ -79,7 +79,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetStatus
     package struct PodDisruptionBudgetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64 {

@@ -86,7 +86,7 @@ extension CRI {
 
     /// runtime.v1.AttachRequest
     package struct AttachRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 145) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 166) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -113,7 +113,7 @@ extension CRI {
 
     /// runtime.v1.AttachResponse
     package struct AttachResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 146) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 167) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var url: String {
@@ -124,7 +124,7 @@ extension CRI {
 
     /// runtime.v1.AuthConfig
     package struct AuthConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 147) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 168) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var username: String {
@@ -155,7 +155,7 @@ extension CRI {
 
     /// runtime.v1.CDIDevice
     package struct CDIDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 148) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 169) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -166,7 +166,7 @@ extension CRI {
 
     /// runtime.v1.Capability
     package struct Capability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 149) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 170) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var addCapabilities: [String] {
@@ -185,7 +185,7 @@ extension CRI {
 
     /// runtime.v1.CheckpointContainerRequest
     package struct CheckpointContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 150) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 171) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -204,14 +204,14 @@ extension CRI {
 
     /// runtime.v1.CheckpointContainerResponse
     package struct CheckpointContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 151) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 172) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.Container
     package struct Container: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 152) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 173) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -258,7 +258,7 @@ extension CRI {
 
     /// runtime.v1.ContainerAttributes
     package struct ContainerAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 153) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 174) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -281,7 +281,7 @@ extension CRI {
 
     /// runtime.v1.ContainerConfig
     package struct ContainerConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 154) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 175) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: CRI.ContainerMetadata {
@@ -356,7 +356,7 @@ extension CRI {
 
     /// runtime.v1.ContainerEventResponse
     package struct ContainerEventResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 155) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 176) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -383,7 +383,7 @@ extension CRI {
 
     /// runtime.v1.ContainerFilter
     package struct ContainerFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 156) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 177) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -406,7 +406,7 @@ extension CRI {
 
     /// runtime.v1.ContainerMetadata
     package struct ContainerMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 157) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 178) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -421,7 +421,7 @@ extension CRI {
 
     /// runtime.v1.ContainerMetrics
     package struct ContainerMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 158) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 179) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -436,7 +436,7 @@ extension CRI {
 
     /// runtime.v1.ContainerResources
     package struct ContainerResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 159) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 180) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linux: CRI.LinuxContainerResources {
@@ -451,7 +451,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStateValue
     package struct ContainerStateValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 160) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 181) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var state: CRI.ContainerState {
@@ -462,7 +462,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStats
     package struct ContainerStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 161) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 182) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: CRI.ContainerAttributes {
@@ -489,7 +489,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatsFilter
     package struct ContainerStatsFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 162) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 183) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -508,7 +508,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatsRequest
     package struct ContainerStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 163) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 184) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -519,7 +519,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatsResponse
     package struct ContainerStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 164) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 185) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: CRI.ContainerStats {
@@ -530,7 +530,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatus
     package struct ContainerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 165) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 186) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -609,7 +609,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatusRequest
     package struct ContainerStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 166) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 187) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -624,7 +624,7 @@ extension CRI {
 
     /// runtime.v1.ContainerStatusResponse
     package struct ContainerStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 167) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 188) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: CRI.ContainerStatus {
@@ -639,7 +639,7 @@ extension CRI {
 
     /// runtime.v1.ContainerUser
     package struct ContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 168) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 189) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linux: CRI.LinuxContainerUser {
@@ -650,7 +650,7 @@ extension CRI {
 
     /// runtime.v1.CpuUsage
     package struct CpuUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 169) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 190) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -669,7 +669,7 @@ extension CRI {
 
     /// runtime.v1.CreateContainerRequest
     package struct CreateContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 170) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 191) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -688,7 +688,7 @@ extension CRI {
 
     /// runtime.v1.CreateContainerResponse
     package struct CreateContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 171) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 192) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -699,7 +699,7 @@ extension CRI {
 
     /// runtime.v1.DNSConfig
     package struct DNSConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 172) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 193) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var servers: [String] {
@@ -718,7 +718,7 @@ extension CRI {
 
     /// runtime.v1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 173) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 194) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -737,7 +737,7 @@ extension CRI {
 
     /// runtime.v1.ExecRequest
     package struct ExecRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 174) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 195) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -768,7 +768,7 @@ extension CRI {
 
     /// runtime.v1.ExecResponse
     package struct ExecResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 175) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 196) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var url: String {
@@ -779,7 +779,7 @@ extension CRI {
 
     /// runtime.v1.ExecSyncRequest
     package struct ExecSyncRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 176) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 197) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -798,7 +798,7 @@ extension CRI {
 
     /// runtime.v1.ExecSyncResponse
     package struct ExecSyncResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 177) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 198) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stdout: [UInt8] {
@@ -817,7 +817,7 @@ extension CRI {
 
     /// runtime.v1.FilesystemIdentifier
     package struct FilesystemIdentifier: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 178) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 199) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var mountpoint: String {
@@ -828,7 +828,7 @@ extension CRI {
 
     /// runtime.v1.FilesystemUsage
     package struct FilesystemUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 179) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 200) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -851,14 +851,14 @@ extension CRI {
 
     /// runtime.v1.GetEventsRequest
     package struct GetEventsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 180) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 201) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.HugepageLimit
     package struct HugepageLimit: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 181) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 202) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pageSize: String {
@@ -873,7 +873,7 @@ extension CRI {
 
     /// runtime.v1.IDMapping
     package struct IDMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 182) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 203) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hostId: UInt32 {
@@ -892,7 +892,7 @@ extension CRI {
 
     /// runtime.v1.Image
     package struct Image: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 183) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 204) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -931,7 +931,7 @@ extension CRI {
 
     /// runtime.v1.ImageFilter
     package struct ImageFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 184) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 205) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -942,14 +942,14 @@ extension CRI {
 
     /// runtime.v1.ImageFsInfoRequest
     package struct ImageFsInfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 185) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 206) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ImageFsInfoResponse
     package struct ImageFsInfoResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 186) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 207) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var imageFilesystems: [CRI.FilesystemUsage] {
@@ -964,7 +964,7 @@ extension CRI {
 
     /// runtime.v1.ImageSpec
     package struct ImageSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 187) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 208) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: String {
@@ -987,7 +987,7 @@ extension CRI {
 
     /// runtime.v1.ImageStatusRequest
     package struct ImageStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 188) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 209) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -1002,7 +1002,7 @@ extension CRI {
 
     /// runtime.v1.ImageStatusResponse
     package struct ImageStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 189) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 210) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.Image {
@@ -1017,7 +1017,7 @@ extension CRI {
 
     /// runtime.v1.Int64Value
     package struct Int64Value: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 190) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 211) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: Int64 {
@@ -1028,7 +1028,7 @@ extension CRI {
 
     /// runtime.v1.KeyValue
     package struct KeyValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 191) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -1043,7 +1043,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerConfig
     package struct LinuxContainerConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 192) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resources: CRI.LinuxContainerResources {
@@ -1058,7 +1058,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerResources
     package struct LinuxContainerResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 193) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuPeriod: Int64 {
@@ -1105,7 +1105,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerSecurityContext
     package struct LinuxContainerSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 194) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: CRI.Capability {
@@ -1180,7 +1180,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerUser
     package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 195) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: Int64 {
@@ -1199,7 +1199,7 @@ extension CRI {
 
     /// runtime.v1.LinuxPodSandboxConfig
     package struct LinuxPodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 196) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cgroupParent: String {
@@ -1226,7 +1226,7 @@ extension CRI {
 
     /// runtime.v1.LinuxPodSandboxStats
     package struct LinuxPodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 197) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpu: CRI.CpuUsage {
@@ -1253,7 +1253,7 @@ extension CRI {
 
     /// runtime.v1.LinuxPodSandboxStatus
     package struct LinuxPodSandboxStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 198) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespaces: CRI.Namespace {
@@ -1264,7 +1264,7 @@ extension CRI {
 
     /// runtime.v1.LinuxRuntimeConfiguration
     package struct LinuxRuntimeConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 199) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cgroupDriver: CRI.CgroupDriver {
@@ -1275,7 +1275,7 @@ extension CRI {
 
     /// runtime.v1.LinuxSandboxSecurityContext
     package struct LinuxSandboxSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 200) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespaceOptions: CRI.NamespaceOption {
@@ -1326,7 +1326,7 @@ extension CRI {
 
     /// runtime.v1.ListContainerStatsRequest
     package struct ListContainerStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 201) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ContainerStatsFilter {
@@ -1337,7 +1337,7 @@ extension CRI {
 
     /// runtime.v1.ListContainerStatsResponse
     package struct ListContainerStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 202) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: [CRI.ContainerStats] {
@@ -1348,7 +1348,7 @@ extension CRI {
 
     /// runtime.v1.ListContainersRequest
     package struct ListContainersRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 203) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ContainerFilter {
@@ -1359,7 +1359,7 @@ extension CRI {
 
     /// runtime.v1.ListContainersResponse
     package struct ListContainersResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 204) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containers: [CRI.Container] {
@@ -1370,7 +1370,7 @@ extension CRI {
 
     /// runtime.v1.ListImagesRequest
     package struct ListImagesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 205) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ImageFilter {
@@ -1381,7 +1381,7 @@ extension CRI {
 
     /// runtime.v1.ListImagesResponse
     package struct ListImagesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 206) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var images: [CRI.Image] {
@@ -1392,14 +1392,14 @@ extension CRI {
 
     /// runtime.v1.ListMetricDescriptorsRequest
     package struct ListMetricDescriptorsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 207) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ListMetricDescriptorsResponse
     package struct ListMetricDescriptorsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 208) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var descriptors: [CRI.MetricDescriptor] {
@@ -1410,14 +1410,14 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxMetricsRequest
     package struct ListPodSandboxMetricsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 209) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ListPodSandboxMetricsResponse
     package struct ListPodSandboxMetricsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 210) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podMetrics: [CRI.PodSandboxMetrics] {
@@ -1428,7 +1428,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxRequest
     package struct ListPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 211) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.PodSandboxFilter {
@@ -1439,7 +1439,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxResponse
     package struct ListPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [CRI.PodSandbox] {
@@ -1450,7 +1450,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxStatsRequest
     package struct ListPodSandboxStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.PodSandboxStatsFilter {
@@ -1461,7 +1461,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxStatsResponse
     package struct ListPodSandboxStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: [CRI.PodSandboxStats] {
@@ -1472,7 +1472,7 @@ extension CRI {
 
     /// runtime.v1.MemoryUsage
     package struct MemoryUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -1507,7 +1507,7 @@ extension CRI {
 
     /// runtime.v1.Metric
     package struct Metric: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1534,7 +1534,7 @@ extension CRI {
 
     /// runtime.v1.MetricDescriptor
     package struct MetricDescriptor: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1553,7 +1553,7 @@ extension CRI {
 
     /// runtime.v1.Mount
     package struct Mount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -1596,7 +1596,7 @@ extension CRI {
 
     /// runtime.v1.Namespace
     package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var options: CRI.NamespaceOption {
@@ -1607,7 +1607,7 @@ extension CRI {
 
     /// runtime.v1.NamespaceOption
     package struct NamespaceOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var network: CRI.NamespaceMode {
@@ -1634,7 +1634,7 @@ extension CRI {
 
     /// runtime.v1.NetworkConfig
     package struct NetworkConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podCidr: String {
@@ -1645,7 +1645,7 @@ extension CRI {
 
     /// runtime.v1.NetworkInterfaceUsage
     package struct NetworkInterfaceUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1672,7 +1672,7 @@ extension CRI {
 
     /// runtime.v1.NetworkUsage
     package struct NetworkUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -1691,7 +1691,7 @@ extension CRI {
 
     /// runtime.v1.PodIP
     package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1702,7 +1702,7 @@ extension CRI {
 
     /// runtime.v1.PodSandbox
     package struct PodSandbox: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1737,7 +1737,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxAttributes
     package struct PodSandboxAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1760,7 +1760,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxConfig
     package struct PodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: CRI.PodSandboxMetadata {
@@ -1803,7 +1803,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxFilter
     package struct PodSandboxFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1822,7 +1822,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxMetadata
     package struct PodSandboxMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1845,7 +1845,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxMetrics
     package struct PodSandboxMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -1864,7 +1864,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxNetworkStatus
     package struct PodSandboxNetworkStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1879,7 +1879,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStateValue
     package struct PodSandboxStateValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var state: CRI.PodSandboxState {
@@ -1890,7 +1890,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStats
     package struct PodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: CRI.PodSandboxAttributes {
@@ -1909,7 +1909,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsFilter
     package struct PodSandboxStatsFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1924,7 +1924,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsRequest
     package struct PodSandboxStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -1935,7 +1935,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsResponse
     package struct PodSandboxStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: CRI.PodSandboxStats {
@@ -1946,7 +1946,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatus
     package struct PodSandboxStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1989,7 +1989,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatusRequest
     package struct PodSandboxStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2004,7 +2004,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatusResponse
     package struct PodSandboxStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: CRI.PodSandboxStatus {
@@ -2027,7 +2027,7 @@ extension CRI {
 
     /// runtime.v1.PortForwardRequest
     package struct PortForwardRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2042,7 +2042,7 @@ extension CRI {
 
     /// runtime.v1.PortForwardResponse
     package struct PortForwardResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var url: String {
@@ -2053,7 +2053,7 @@ extension CRI {
 
     /// runtime.v1.PortMapping
     package struct PortMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var `protocol`: CRI.ProtocolValue {
@@ -2076,7 +2076,7 @@ extension CRI {
 
     /// runtime.v1.ProcessUsage
     package struct ProcessUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2091,7 +2091,7 @@ extension CRI {
 
     /// runtime.v1.PullImageRequest
     package struct PullImageRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -2110,7 +2110,7 @@ extension CRI {
 
     /// runtime.v1.PullImageResponse
     package struct PullImageResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var imageRef: String {
@@ -2121,7 +2121,7 @@ extension CRI {
 
     /// runtime.v1.RemoveContainerRequest
     package struct RemoveContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2132,14 +2132,14 @@ extension CRI {
 
     /// runtime.v1.RemoveContainerResponse
     package struct RemoveContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RemoveImageRequest
     package struct RemoveImageRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -2150,14 +2150,14 @@ extension CRI {
 
     /// runtime.v1.RemoveImageResponse
     package struct RemoveImageResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RemovePodSandboxRequest
     package struct RemovePodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2168,14 +2168,14 @@ extension CRI {
 
     /// runtime.v1.RemovePodSandboxResponse
     package struct RemovePodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ReopenContainerLogRequest
     package struct ReopenContainerLogRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2186,14 +2186,14 @@ extension CRI {
 
     /// runtime.v1.ReopenContainerLogResponse
     package struct ReopenContainerLogResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RunPodSandboxRequest
     package struct RunPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var config: CRI.PodSandboxConfig {
@@ -2208,7 +2208,7 @@ extension CRI {
 
     /// runtime.v1.RunPodSandboxResponse
     package struct RunPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2219,7 +2219,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeCondition
     package struct RuntimeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2242,7 +2242,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeConfig
     package struct RuntimeConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var networkConfig: CRI.NetworkConfig {
@@ -2253,14 +2253,14 @@ extension CRI {
 
     /// runtime.v1.RuntimeConfigRequest
     package struct RuntimeConfigRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RuntimeConfigResponse
     package struct RuntimeConfigResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linux: CRI.LinuxRuntimeConfiguration {
@@ -2271,7 +2271,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeFeatures
     package struct RuntimeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var supplementalGroupsPolicy: Bool {
@@ -2282,7 +2282,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeHandler
     package struct RuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2297,7 +2297,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeHandlerFeatures
     package struct RuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var recursiveReadOnlyMounts: Bool {
@@ -2312,7 +2312,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeStatus
     package struct RuntimeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [CRI.RuntimeCondition] {
@@ -2323,7 +2323,7 @@ extension CRI {
 
     /// runtime.v1.SELinuxOption
     package struct SELinuxOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var user: String {
@@ -2346,7 +2346,7 @@ extension CRI {
 
     /// runtime.v1.SecurityProfile
     package struct SecurityProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var profileType: CRI.SecurityProfile.ProfileType {
@@ -2370,7 +2370,7 @@ extension CRI {
 
     /// runtime.v1.StartContainerRequest
     package struct StartContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2381,14 +2381,14 @@ extension CRI {
 
     /// runtime.v1.StartContainerResponse
     package struct StartContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.StatusRequest
     package struct StatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbose: Bool {
@@ -2399,7 +2399,7 @@ extension CRI {
 
     /// runtime.v1.StatusResponse
     package struct StatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: CRI.RuntimeStatus {
@@ -2422,7 +2422,7 @@ extension CRI {
 
     /// runtime.v1.StopContainerRequest
     package struct StopContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2437,14 +2437,14 @@ extension CRI {
 
     /// runtime.v1.StopContainerResponse
     package struct StopContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.StopPodSandboxRequest
     package struct StopPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2455,14 +2455,14 @@ extension CRI {
 
     /// runtime.v1.StopPodSandboxResponse
     package struct StopPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.SwapUsage
     package struct SwapUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2481,7 +2481,7 @@ extension CRI {
 
     /// runtime.v1.UInt64Value
     package struct UInt64Value: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: UInt64 {
@@ -2492,7 +2492,7 @@ extension CRI {
 
     /// runtime.v1.UpdateContainerResourcesRequest
     package struct UpdateContainerResourcesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2515,14 +2515,14 @@ extension CRI {
 
     /// runtime.v1.UpdateContainerResourcesResponse
     package struct UpdateContainerResourcesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.UpdateRuntimeConfigRequest
     package struct UpdateRuntimeConfigRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runtimeConfig: CRI.RuntimeConfig {
@@ -2533,14 +2533,14 @@ extension CRI {
 
     /// runtime.v1.UpdateRuntimeConfigResponse
     package struct UpdateRuntimeConfigResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.UserNamespace
     package struct UserNamespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var mode: CRI.NamespaceMode {
@@ -2559,7 +2559,7 @@ extension CRI {
 
     /// runtime.v1.VersionRequest
     package struct VersionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -2570,7 +2570,7 @@ extension CRI {
 
     /// runtime.v1.VersionResponse
     package struct VersionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -2593,7 +2593,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerConfig
     package struct WindowsContainerConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resources: CRI.WindowsContainerResources {
@@ -2608,7 +2608,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerResources
     package struct WindowsContainerResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuShares: Int64 {
@@ -2639,7 +2639,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerSecurityContext
     package struct WindowsContainerSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runAsUsername: String {
@@ -2658,7 +2658,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerStats
     package struct WindowsContainerStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: CRI.ContainerAttributes {
@@ -2681,7 +2681,7 @@ extension CRI {
 
     /// runtime.v1.WindowsCpuGroupAffinity
     package struct WindowsCpuGroupAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuMask: UInt64 {
@@ -2696,7 +2696,7 @@ extension CRI {
 
     /// runtime.v1.WindowsCpuUsage
     package struct WindowsCpuUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2715,7 +2715,7 @@ extension CRI {
 
     /// runtime.v1.WindowsFilesystemUsage
     package struct WindowsFilesystemUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2734,7 +2734,7 @@ extension CRI {
 
     /// runtime.v1.WindowsMemoryUsage
     package struct WindowsMemoryUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2761,7 +2761,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNamespaceOption
     package struct WindowsNamespaceOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var network: CRI.NamespaceMode {
@@ -2772,7 +2772,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNetworkInterfaceUsage
     package struct WindowsNetworkInterfaceUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2799,7 +2799,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNetworkUsage
     package struct WindowsNetworkUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2818,7 +2818,7 @@ extension CRI {
 
     /// runtime.v1.WindowsPodSandboxConfig
     package struct WindowsPodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var securityContext: CRI.WindowsSandboxSecurityContext {
@@ -2829,7 +2829,7 @@ extension CRI {
 
     /// runtime.v1.WindowsPodSandboxStats
     package struct WindowsPodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpu: CRI.WindowsCpuUsage {
@@ -2856,7 +2856,7 @@ extension CRI {
 
     /// runtime.v1.WindowsProcessUsage
     package struct WindowsProcessUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2871,7 +2871,7 @@ extension CRI {
 
     /// runtime.v1.WindowsSandboxSecurityContext
     package struct WindowsSandboxSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runAsUsername: String {

@@ -6,7 +6,7 @@ package enum CSI {}
 extension CSI {
     /// csi.v1.VolumeCapability
     package struct VolumeCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var block: CSI.VolumeCapability.BlockVolume {
@@ -24,14 +24,14 @@ extension CSI {
 
         /// csi.v1.VolumeCapability.BlockVolume
         package struct BlockVolume: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
         }
 
         /// csi.v1.VolumeCapability.MountVolume
         package struct MountVolume: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var fsType: String {
@@ -50,7 +50,7 @@ extension CSI {
 
         /// csi.v1.VolumeCapability.AccessMode
         package struct AccessMode: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var mode: CSI.VolumeCapability.AccessMode.Mode {
@@ -76,7 +76,7 @@ extension CSI {
 
     /// csi.v1.NodeStageVolumeRequest
     package struct NodeStageVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -107,14 +107,14 @@ extension CSI {
 
     /// csi.v1.NodeStageVolumeResponse
     package struct NodeStageVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeUnstageVolumeRequest
     package struct NodeUnstageVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -129,14 +129,14 @@ extension CSI {
 
     /// csi.v1.NodeUnstageVolumeResponse
     package struct NodeUnstageVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodePublishVolumeRequest
     package struct NodePublishVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -175,14 +175,14 @@ extension CSI {
 
     /// csi.v1.NodePublishVolumeResponse
     package struct NodePublishVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeUnpublishVolumeRequest
     package struct NodeUnpublishVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -197,14 +197,14 @@ extension CSI {
 
     /// csi.v1.NodeUnpublishVolumeResponse
     package struct NodeUnpublishVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeGetVolumeStatsRequest
     package struct NodeGetVolumeStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -223,7 +223,7 @@ extension CSI {
 
     /// csi.v1.VolumeUsage
     package struct VolumeUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var available: Int64 {
@@ -255,7 +255,7 @@ extension CSI {
 
     /// csi.v1.NodeGetVolumeStatsResponse
     package struct NodeGetVolumeStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var usage: [CSI.VolumeUsage] {
@@ -266,7 +266,7 @@ extension CSI {
 
     /// csi.v1.CapacityRange
     package struct CapacityRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requiredBytes: Int64 {
@@ -281,7 +281,7 @@ extension CSI {
 
     /// csi.v1.NodeExpandVolumeRequest
     package struct NodeExpandVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -312,7 +312,7 @@ extension CSI {
 
     /// csi.v1.NodeExpandVolumeResponse
     package struct NodeExpandVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacityBytes: Int64 {
@@ -323,14 +323,14 @@ extension CSI {
 
     /// csi.v1.NodeGetCapabilitiesRequest
     package struct NodeGetCapabilitiesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeServiceCapability
     package struct NodeServiceCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rpc: CSI.NodeServiceCapability.RPC {
@@ -340,7 +340,7 @@ extension CSI {
 
         /// csi.v1.NodeServiceCapability.RPC
         package struct RPC: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var type: CSI.NodeServiceCapability.RPC.TypeValue {
@@ -365,7 +365,7 @@ extension CSI {
 
     /// csi.v1.NodeGetCapabilitiesResponse
     package struct NodeGetCapabilitiesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: [CSI.NodeServiceCapability] {
@@ -376,14 +376,14 @@ extension CSI {
 
     /// csi.v1.NodeGetInfoRequest
     package struct NodeGetInfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.Topology
     package struct Topology: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var segments: [String: String] {
@@ -394,7 +394,7 @@ extension CSI {
 
     /// csi.v1.NodeGetInfoResponse
     package struct NodeGetInfoResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodeId: String {
@@ -408,6 +408,456 @@ extension CSI {
         package var accessibleTopology: CSI.Topology {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// csi.v1.GetPluginInfoRequest
+    package struct GetPluginInfoRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.GetPluginInfoResponse
+    package struct GetPluginInfoResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var vendorVersion: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// csi.v1.GetPluginCapabilitiesRequest
+    package struct GetPluginCapabilitiesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.PluginCapability
+    package struct PluginCapability: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var service: CSI.PluginCapability.Service {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var volumeExpansion: CSI.PluginCapability.VolumeExpansion {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+
+        /// csi.v1.PluginCapability.Service
+        package struct Service: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var type: CSI.PluginCapability.Service.TypeValue {
+                get { self.underlying[1] }
+                set { self.underlying[1] = newValue }
+            }
+
+            /// csi.v1.PluginCapability.Service.Type
+            package struct TypeValue: ProtobufEnum {
+                package var rawValue: Int32
+                package init(rawValue: Int32) { self.rawValue = rawValue }
+                package static let unknown = TypeValue(rawValue: 0)
+                package static let controllerService = TypeValue(rawValue: 1)
+                package static let volumeAccessibilityConstraints = TypeValue(rawValue: 2)
+            }
+        }
+
+        /// csi.v1.PluginCapability.VolumeExpansion
+        package struct VolumeExpansion: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var type: CSI.PluginCapability.VolumeExpansion.TypeValue {
+                get { self.underlying[1] }
+                set { self.underlying[1] = newValue }
+            }
+
+            /// csi.v1.PluginCapability.VolumeExpansion.Type
+            package struct TypeValue: ProtobufEnum {
+                package var rawValue: Int32
+                package init(rawValue: Int32) { self.rawValue = rawValue }
+                package static let unknown = TypeValue(rawValue: 0)
+                package static let online = TypeValue(rawValue: 1)
+                package static let offline = TypeValue(rawValue: 2)
+            }
+        }
+    }
+
+    /// csi.v1.GetPluginCapabilitiesResponse
+    package struct GetPluginCapabilitiesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var capabilities: [CSI.PluginCapability] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// csi.v1.ProbeRequest
+    package struct ProbeRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.ProbeResponse
+    package struct ProbeResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var ready: Google.BoolValue {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// csi.v1.VolumeContentSource
+    package struct VolumeContentSource: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var snapshot: CSI.VolumeContentSource.SnapshotSource {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var volume: CSI.VolumeContentSource.VolumeSource {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+
+        /// csi.v1.VolumeContentSource.SnapshotSource
+        package struct SnapshotSource: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var snapshotId: String {
+                get { self.underlying[1] }
+                set { self.underlying[1] = newValue }
+            }
+        }
+
+        /// csi.v1.VolumeContentSource.VolumeSource
+        package struct VolumeSource: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var volumeId: String {
+                get { self.underlying[1] }
+                set { self.underlying[1] = newValue }
+            }
+        }
+    }
+
+    /// csi.v1.TopologyRequirement
+    package struct TopologyRequirement: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var requisite: [CSI.Topology] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        package var preferred: [CSI.Topology] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// csi.v1.CreateVolumeRequest
+    package struct CreateVolumeRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var capacityRange: CSI.CapacityRange {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var volumeCapabilities: [CSI.VolumeCapability] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        package var parameters: [String: String] {
+            get { self.underlying[map: 4] }
+            set { self.underlying[map: 4] = newValue }
+        }
+        package var volumeContentSource: CSI.VolumeContentSource {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+        package var accessibilityRequirements: CSI.TopologyRequirement {
+            get { self.underlying[7] }
+            set { self.underlying[7] = newValue }
+        }
+    }
+
+    /// csi.v1.Volume
+    package struct Volume: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var capacityBytes: Int64 {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var volumeId: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var volumeContext: [String: String] {
+            get { self.underlying[map: 3] }
+            set { self.underlying[map: 3] = newValue }
+        }
+        package var contentSource: CSI.VolumeContentSource {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        package var accessibleTopology: [CSI.Topology] {
+            get { self.underlying[list: 5] }
+            set { self.underlying[list: 5] = newValue }
+        }
+    }
+
+    /// csi.v1.CreateVolumeResponse
+    package struct CreateVolumeResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var volume: CSI.Volume {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// csi.v1.DeleteVolumeRequest
+    package struct DeleteVolumeRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var volumeId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// csi.v1.DeleteVolumeResponse
+    package struct DeleteVolumeResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.ValidateVolumeCapabilitiesRequest
+    package struct ValidateVolumeCapabilitiesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var volumeId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var volumeCapabilities: [CSI.VolumeCapability] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// csi.v1.ValidateVolumeCapabilitiesResponse
+    package struct ValidateVolumeCapabilitiesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var confirmed: CSI.ValidateVolumeCapabilitiesResponse.Confirmed {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var message: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+
+        /// csi.v1.ValidateVolumeCapabilitiesResponse.Confirmed
+        package struct Confirmed: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var volumeCapabilities: [CSI.VolumeCapability] {
+                get { self.underlying[list: 2] }
+                set { self.underlying[list: 2] = newValue }
+            }
+        }
+    }
+
+    /// csi.v1.ControllerGetCapabilitiesRequest
+    package struct ControllerGetCapabilitiesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.ControllerServiceCapability
+    package struct ControllerServiceCapability: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var rpc: CSI.ControllerServiceCapability.RPC {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+
+        /// csi.v1.ControllerServiceCapability.RPC
+        package struct RPC: TypedMessage {
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
+            package var underlying: Message
+            package init(underlying: Message) { self.underlying = underlying }
+            package var type: CSI.ControllerServiceCapability.RPC.TypeValue {
+                get { self.underlying[1] }
+                set { self.underlying[1] = newValue }
+            }
+
+            /// csi.v1.ControllerServiceCapability.RPC.Type
+            package struct TypeValue: ProtobufEnum {
+                package var rawValue: Int32
+                package init(rawValue: Int32) { self.rawValue = rawValue }
+                package static let unknown = TypeValue(rawValue: 0)
+                package static let createDeleteVolume = TypeValue(rawValue: 1)
+                package static let createDeleteSnapshot = TypeValue(rawValue: 5)
+                package static let cloneVolume = TypeValue(rawValue: 7)
+                package static let expandVolume = TypeValue(rawValue: 9)
+                package static let singleNodeMultiWriter = TypeValue(rawValue: 13)
+            }
+        }
+    }
+
+    /// csi.v1.ControllerGetCapabilitiesResponse
+    package struct ControllerGetCapabilitiesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var capabilities: [CSI.ControllerServiceCapability] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// csi.v1.CreateSnapshotRequest
+    package struct CreateSnapshotRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var sourceVolumeId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var name: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var parameters: [String: String] {
+            get { self.underlying[map: 4] }
+            set { self.underlying[map: 4] = newValue }
+        }
+    }
+
+    /// csi.v1.Snapshot
+    package struct Snapshot: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var sizeBytes: Int64 {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var snapshotId: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var sourceVolumeId: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var creationTime: Google.Timestamp {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        package var readyToUse: Bool {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+    }
+
+    /// csi.v1.CreateSnapshotResponse
+    package struct CreateSnapshotResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var snapshot: CSI.Snapshot {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// csi.v1.DeleteSnapshotRequest
+    package struct DeleteSnapshotRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var snapshotId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// csi.v1.DeleteSnapshotResponse
+    package struct DeleteSnapshotResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// csi.v1.ControllerExpandVolumeRequest
+    package struct ControllerExpandVolumeRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var volumeId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var capacityRange: CSI.CapacityRange {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// csi.v1.ControllerExpandVolumeResponse
+    package struct ControllerExpandVolumeResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var capacityBytes: Int64 {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var nodeExpansionRequired: Bool {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
         }
     }
 
@@ -436,6 +886,44 @@ extension CSI {
             clientStreaming: false, serverStreaming: false)
         package static let nodeGetInfo = RPCMethod<CSI.NodeGetInfoRequest, CSI.NodeGetInfoResponse>(
             service: "csi.v1.Node", name: "NodeGetInfo",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The methods of csi.v1.Identity.
+    package enum IdentityService {
+        package static let getPluginInfo = RPCMethod<CSI.GetPluginInfoRequest, CSI.GetPluginInfoResponse>(
+            service: "csi.v1.Identity", name: "GetPluginInfo",
+            clientStreaming: false, serverStreaming: false)
+        package static let getPluginCapabilities = RPCMethod<CSI.GetPluginCapabilitiesRequest, CSI.GetPluginCapabilitiesResponse>(
+            service: "csi.v1.Identity", name: "GetPluginCapabilities",
+            clientStreaming: false, serverStreaming: false)
+        package static let probe = RPCMethod<CSI.ProbeRequest, CSI.ProbeResponse>(
+            service: "csi.v1.Identity", name: "Probe",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The methods of csi.v1.Controller.
+    package enum ControllerService {
+        package static let createVolume = RPCMethod<CSI.CreateVolumeRequest, CSI.CreateVolumeResponse>(
+            service: "csi.v1.Controller", name: "CreateVolume",
+            clientStreaming: false, serverStreaming: false)
+        package static let deleteVolume = RPCMethod<CSI.DeleteVolumeRequest, CSI.DeleteVolumeResponse>(
+            service: "csi.v1.Controller", name: "DeleteVolume",
+            clientStreaming: false, serverStreaming: false)
+        package static let validateVolumeCapabilities = RPCMethod<CSI.ValidateVolumeCapabilitiesRequest, CSI.ValidateVolumeCapabilitiesResponse>(
+            service: "csi.v1.Controller", name: "ValidateVolumeCapabilities",
+            clientStreaming: false, serverStreaming: false)
+        package static let controllerGetCapabilities = RPCMethod<CSI.ControllerGetCapabilitiesRequest, CSI.ControllerGetCapabilitiesResponse>(
+            service: "csi.v1.Controller", name: "ControllerGetCapabilities",
+            clientStreaming: false, serverStreaming: false)
+        package static let createSnapshot = RPCMethod<CSI.CreateSnapshotRequest, CSI.CreateSnapshotResponse>(
+            service: "csi.v1.Controller", name: "CreateSnapshot",
+            clientStreaming: false, serverStreaming: false)
+        package static let deleteSnapshot = RPCMethod<CSI.DeleteSnapshotRequest, CSI.DeleteSnapshotResponse>(
+            service: "csi.v1.Controller", name: "DeleteSnapshot",
+            clientStreaming: false, serverStreaming: false)
+        package static let controllerExpandVolume = RPCMethod<CSI.ControllerExpandVolumeRequest, CSI.ControllerExpandVolumeResponse>(
+            service: "csi.v1.Controller", name: "ControllerExpandVolume",
             clientStreaming: false, serverStreaming: false)
     }
 

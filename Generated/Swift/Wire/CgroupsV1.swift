@@ -6,7 +6,7 @@ package enum CgroupsV1 {}
 extension CgroupsV1 {
     /// io.containerd.cgroups.v1.CPUStat
     package struct CPUStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 6) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 27) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var usage: CgroupsV1.CPUUsage {
@@ -17,7 +17,7 @@ extension CgroupsV1 {
 
     /// io.containerd.cgroups.v1.CPUUsage
     package struct CPUUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 7) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 28) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var total: UInt64 {
@@ -36,7 +36,7 @@ extension CgroupsV1 {
 
     /// io.containerd.cgroups.v1.MemoryEntry
     package struct MemoryEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 8) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 29) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var limit: UInt64 {
@@ -59,7 +59,7 @@ extension CgroupsV1 {
 
     /// io.containerd.cgroups.v1.MemoryStat
     package struct MemoryStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 9) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 30) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hierarchicalMemoryLimit: UInt64 {
@@ -90,7 +90,7 @@ extension CgroupsV1 {
 
     /// io.containerd.cgroups.v1.Metrics
     package struct Metrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 10) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 31) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pids: CgroupsV1.PidsStat {
@@ -109,7 +109,7 @@ extension CgroupsV1 {
 
     /// io.containerd.cgroups.v1.PidsStat
     package struct PidsStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 11) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 32) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var current: UInt64 {

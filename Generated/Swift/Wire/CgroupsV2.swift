@@ -6,7 +6,7 @@ package enum CgroupsV2 {}
 extension CgroupsV2 {
     /// io.containerd.cgroups.v2.CPUStat
     package struct CPUStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 12) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 33) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var usageUsec: UInt64 {
@@ -49,7 +49,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.HugeTlbStat
     package struct HugeTlbStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 13) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 34) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var current: UInt64 {
@@ -72,7 +72,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.IOEntry
     package struct IOEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 14) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 35) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var major: UInt64 {
@@ -103,7 +103,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.IOStat
     package struct IOStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 15) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 36) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var usage: [CgroupsV2.IOEntry] {
@@ -118,7 +118,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.MemoryEvents
     package struct MemoryEvents: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 16) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 37) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var low: UInt64 {
@@ -149,7 +149,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.MemoryStat
     package struct MemoryStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 17) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 38) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var anon: UInt64 {
@@ -308,7 +308,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.Metrics
     package struct Metrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 18) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 39) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pids: CgroupsV2.PidsStat {
@@ -347,7 +347,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.NetworkStat
     package struct NetworkStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 19) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 40) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -390,7 +390,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.PSIData
     package struct PSIData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 20) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 41) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var avg10: Double {
@@ -413,7 +413,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.PSIStats
     package struct PSIStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 21) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 42) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var some: CgroupsV2.PSIData {
@@ -428,7 +428,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.PidsStat
     package struct PidsStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 22) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 43) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var current: UInt64 {
@@ -443,7 +443,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.RdmaEntry
     package struct RdmaEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 23) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 44) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var device: String {
@@ -462,7 +462,7 @@ extension CgroupsV2 {
 
     /// io.containerd.cgroups.v2.RdmaStat
     package struct RdmaStat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 24) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 45) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var current: [CgroupsV2.RdmaEntry] {

@@ -6,7 +6,7 @@ package enum ContainerdEvents {}
 extension ContainerdEvents {
     /// containerd.events.ContainerCreate
     package struct ContainerCreate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 37) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 58) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -24,7 +24,7 @@ extension ContainerdEvents {
 
         /// containerd.events.ContainerCreate.Runtime
         package struct Runtime: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 38) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 59) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var name: String {
@@ -40,7 +40,7 @@ extension ContainerdEvents {
 
     /// containerd.events.ContainerDelete
     package struct ContainerDelete: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 39) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 60) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -51,7 +51,7 @@ extension ContainerdEvents {
 
     /// containerd.events.ContainerUpdate
     package struct ContainerUpdate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 40) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 61) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -74,7 +74,7 @@ extension ContainerdEvents {
 
     /// containerd.events.ContentCreate
     package struct ContentCreate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 41) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 62) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var digest: String {
@@ -89,7 +89,7 @@ extension ContainerdEvents {
 
     /// containerd.events.ContentDelete
     package struct ContentDelete: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 42) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 63) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var digest: String {
@@ -100,7 +100,7 @@ extension ContainerdEvents {
 
     /// containerd.events.NamespaceCreate
     package struct NamespaceCreate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 43) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 64) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -115,7 +115,7 @@ extension ContainerdEvents {
 
     /// containerd.events.NamespaceDelete
     package struct NamespaceDelete: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 44) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 65) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -126,7 +126,7 @@ extension ContainerdEvents {
 
     /// containerd.events.NamespaceUpdate
     package struct NamespaceUpdate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 45) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 66) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -141,7 +141,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SandboxCreate
     package struct SandboxCreate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 46) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 67) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -152,7 +152,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SandboxExit
     package struct SandboxExit: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 47) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 68) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -171,7 +171,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SandboxStart
     package struct SandboxStart: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 48) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 69) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -182,7 +182,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SnapshotCommit
     package struct SnapshotCommit: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 49) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 70) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -201,7 +201,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SnapshotPrepare
     package struct SnapshotPrepare: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 50) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 71) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -220,7 +220,7 @@ extension ContainerdEvents {
 
     /// containerd.events.SnapshotRemove
     package struct SnapshotRemove: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 51) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 72) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -235,7 +235,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskCheckpointed
     package struct TaskCheckpointed: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 52) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 73) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -250,7 +250,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskCreate
     package struct TaskCreate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 53) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 74) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -281,7 +281,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskDelete
     package struct TaskDelete: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 54) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 75) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -308,7 +308,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskExecAdded
     package struct TaskExecAdded: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 55) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 76) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -323,7 +323,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskExecStarted
     package struct TaskExecStarted: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 56) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 77) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -342,7 +342,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskExit
     package struct TaskExit: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 57) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 78) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -369,7 +369,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskIO
     package struct TaskIO: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 58) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 79) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stdin: String {
@@ -392,7 +392,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskOOM
     package struct TaskOOM: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 59) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 80) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -403,7 +403,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskPaused
     package struct TaskPaused: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 60) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 81) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -414,7 +414,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskResumed
     package struct TaskResumed: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 61) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 82) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -425,7 +425,7 @@ extension ContainerdEvents {
 
     /// containerd.events.TaskStart
     package struct TaskStart: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 62) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 83) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {

@@ -6,7 +6,7 @@ package enum ContainerdEventsService {}
 extension ContainerdEventsService {
     /// containerd.services.events.v1.ForwardRequest
     package struct ForwardRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 63) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 84) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var envelope: ContainerdTypes.Envelope {
@@ -17,7 +17,7 @@ extension ContainerdEventsService {
 
     /// containerd.services.events.v1.PublishRequest
     package struct PublishRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 64) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 85) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var topic: String {
@@ -32,7 +32,7 @@ extension ContainerdEventsService {
 
     /// containerd.services.events.v1.SubscribeRequest
     package struct SubscribeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 65) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 86) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filters: [String] {

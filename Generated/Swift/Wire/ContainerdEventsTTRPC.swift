@@ -6,7 +6,7 @@ package enum ContainerdEventsTTRPC {}
 extension ContainerdEventsTTRPC {
     /// containerd.services.events.ttrpc.v1.ForwardRequest
     package struct ForwardRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 66) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 87) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var envelope: ContainerdTypes.Envelope {

@@ -18,7 +18,7 @@ extension ContainerdTask {
 
     /// containerd.v1.types.Process
     package struct Process: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 91) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 112) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -65,7 +65,7 @@ extension ContainerdTask {
 
     /// containerd.v1.types.ProcessInfo
     package struct ProcessInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 92) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 113) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {

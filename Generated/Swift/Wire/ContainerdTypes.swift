@@ -6,7 +6,7 @@ package enum ContainerdTypes {}
 extension ContainerdTypes {
     /// containerd.types.ActivationInfo
     package struct ActivationInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 25) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 46) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -29,7 +29,7 @@ extension ContainerdTypes {
 
     /// containerd.types.ActiveMount
     package struct ActiveMount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 26) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 47) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var mount: ContainerdTypes.Mount {
@@ -52,7 +52,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Descriptor
     package struct Descriptor: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 27) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 48) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var mediaType: String {
@@ -75,7 +75,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Envelope
     package struct Envelope: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 28) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 49) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Google.Timestamp {
@@ -98,7 +98,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Metric
     package struct Metric: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 29) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 50) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Google.Timestamp {
@@ -117,7 +117,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Mount
     package struct Mount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 30) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 51) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -140,7 +140,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Platform
     package struct Platform: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 31) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 52) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var os: String {
@@ -167,7 +167,7 @@ extension ContainerdTypes {
 
     /// containerd.types.RuntimeInfo
     package struct RuntimeInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 32) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 53) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -194,7 +194,7 @@ extension ContainerdTypes {
 
     /// containerd.types.RuntimeRequest
     package struct RuntimeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 33) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 54) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runtimePath: String {
@@ -209,7 +209,7 @@ extension ContainerdTypes {
 
     /// containerd.types.RuntimeVersion
     package struct RuntimeVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 34) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 55) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -224,7 +224,7 @@ extension ContainerdTypes {
 
     /// containerd.types.Sandbox
     package struct Sandbox: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 35) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 56) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -262,7 +262,7 @@ extension ContainerdTypes {
 
         /// containerd.types.Sandbox.Runtime
         package struct Runtime: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 36) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 57) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var name: String {

@@ -6,14 +6,14 @@ package enum DevicePluginAPI {}
 extension DevicePluginAPI {
     /// v1beta1.Empty
     package struct Empty: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// v1beta1.DevicePluginOptions
     package struct DevicePluginOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preStartRequired: Bool {
@@ -28,7 +28,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.RegisterRequest
     package struct RegisterRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -51,7 +51,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.NUMANode
     package struct NUMANode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 503) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -62,7 +62,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.TopologyInfo
     package struct TopologyInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 504) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodes: [DevicePluginAPI.NUMANode] {
@@ -73,7 +73,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 505) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -92,7 +92,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ListAndWatchResponse
     package struct ListAndWatchResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 506) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devices: [DevicePluginAPI.Device] {
@@ -103,7 +103,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerPreferredAllocationRequest
     package struct ContainerPreferredAllocationRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 507) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var availableDeviceIDs: [String] {
@@ -122,7 +122,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreferredAllocationRequest
     package struct PreferredAllocationRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 508) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerRequests: [DevicePluginAPI.ContainerPreferredAllocationRequest] {
@@ -133,7 +133,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerPreferredAllocationResponse
     package struct ContainerPreferredAllocationResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 456) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var deviceIDs: [String] {
@@ -144,7 +144,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreferredAllocationResponse
     package struct PreferredAllocationResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 457) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerResponses: [DevicePluginAPI.ContainerPreferredAllocationResponse] {
@@ -155,7 +155,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerAllocateRequest
     package struct ContainerAllocateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 458) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devicesIds: [String] {
@@ -166,7 +166,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.AllocateRequest
     package struct AllocateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 459) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerRequests: [DevicePluginAPI.ContainerAllocateRequest] {
@@ -177,7 +177,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.Mount
     package struct Mount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 460) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -196,7 +196,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.DeviceSpec
     package struct DeviceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 461) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -215,7 +215,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.CDIDevice
     package struct CDIDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 462) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -226,7 +226,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerAllocateResponse
     package struct ContainerAllocateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 463) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var envs: [String: String] {
@@ -253,7 +253,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.AllocateResponse
     package struct AllocateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 464) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 517) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerResponses: [DevicePluginAPI.ContainerAllocateResponse] {
@@ -264,7 +264,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreStartContainerRequest
     package struct PreStartContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 465) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 518) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devicesIds: [String] {
@@ -275,7 +275,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreStartContainerResponse
     package struct PreStartContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 466) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 519) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }

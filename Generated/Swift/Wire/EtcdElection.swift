@@ -6,7 +6,7 @@ package enum EtcdElection {}
 extension EtcdElection {
     /// v3electionpb.CampaignRequest
     package struct CampaignRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 477) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -25,7 +25,7 @@ extension EtcdElection {
 
     /// v3electionpb.CampaignResponse
     package struct CampaignResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 478) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -40,7 +40,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderKey
     package struct LeaderKey: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 479) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -63,7 +63,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderRequest
     package struct LeaderRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 480) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -74,7 +74,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderResponse
     package struct LeaderResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 481) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -89,7 +89,7 @@ extension EtcdElection {
 
     /// v3electionpb.ProclaimRequest
     package struct ProclaimRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 482) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var leader: EtcdElection.LeaderKey {
@@ -104,7 +104,7 @@ extension EtcdElection {
 
     /// v3electionpb.ProclaimResponse
     package struct ProclaimResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 483) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -115,7 +115,7 @@ extension EtcdElection {
 
     /// v3electionpb.ResignRequest
     package struct ResignRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 484) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var leader: EtcdElection.LeaderKey {
@@ -126,7 +126,7 @@ extension EtcdElection {
 
     /// v3electionpb.ResignResponse
     package struct ResignResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 485) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {

@@ -6,7 +6,7 @@ package enum Google {}
 extension Google {
     /// google.protobuf.Any
     package struct AnyValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 0) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 20) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var typeUrl: String {
@@ -21,7 +21,7 @@ extension Google {
 
     /// google.protobuf.Timestamp
     package struct Timestamp: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 21) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -36,9 +36,20 @@ extension Google {
 
     /// google.protobuf.Empty
     package struct Empty: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 2) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 22) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// google.protobuf.BoolValue
+    package struct BoolValue: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 23) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var value: Bool {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
     }
 
 }

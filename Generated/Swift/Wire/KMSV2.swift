@@ -14,14 +14,14 @@ extension KMSV2 {
 
     /// v2.StatusRequest
     package struct StatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 493) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// v2.StatusResponse
     package struct StatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 494) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -40,7 +40,7 @@ extension KMSV2 {
 
     /// v2.DecryptRequest
     package struct DecryptRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 495) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ciphertext: [UInt8] {
@@ -63,7 +63,7 @@ extension KMSV2 {
 
     /// v2.DecryptResponse
     package struct DecryptResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 496) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var plaintext: [UInt8] {
@@ -74,7 +74,7 @@ extension KMSV2 {
 
     /// v2.EncryptRequest
     package struct EncryptRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var plaintext: [UInt8] {
@@ -89,7 +89,7 @@ extension KMSV2 {
 
     /// v2.EncryptResponse
     package struct EncryptResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ciphertext: [UInt8] {
@@ -108,7 +108,7 @@ extension KMSV2 {
 
     /// v2.EncryptedObject
     package struct EncryptedObject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var encryptedData: [UInt8] {

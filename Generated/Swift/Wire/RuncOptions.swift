@@ -6,7 +6,7 @@ package enum RuncOptions {}
 extension RuncOptions {
     /// containerd.runc.v1.CheckpointOptions
     package struct CheckpointOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 67) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 88) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exit: Bool {
@@ -49,7 +49,7 @@ extension RuncOptions {
 
     /// containerd.runc.v1.Options
     package struct Options: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 68) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 89) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var noPivotRoot: Bool {
@@ -104,7 +104,7 @@ extension RuncOptions {
 
     /// containerd.runc.v1.ProcessDetails
     package struct ProcessDetails: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 69) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 90) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var execId: String {

@@ -6,7 +6,7 @@ package enum RuntimeOptions {}
 extension RuntimeOptions {
     /// runtimeoptions.v1.Options
     package struct Options: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 70) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 91) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var typeUrl: String {

@@ -26,7 +26,7 @@ extension ShimBootstrap {
 
     /// containerd.runtime.bootstrap.v1.BootstrapParams
     package struct BootstrapParams: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 3) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 24) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var instanceId: String {
@@ -69,7 +69,7 @@ extension ShimBootstrap {
 
     /// containerd.runtime.bootstrap.v1.BootstrapResult
     package struct BootstrapResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 4) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 25) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: Int32 {
@@ -96,7 +96,7 @@ extension ShimBootstrap {
 
     /// containerd.runtime.bootstrap.v1.Extension
     package struct Extension: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 5) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 26) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: Google.AnyValue {

@@ -6,7 +6,7 @@ package enum ShimSandbox {}
 extension ShimSandbox {
     /// containerd.runtime.sandbox.v1.CreateSandboxRequest
     package struct CreateSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 71) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 92) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -37,14 +37,14 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.CreateSandboxResponse
     package struct CreateSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 72) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 93) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.runtime.sandbox.v1.PingRequest
     package struct PingRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 73) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 94) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -55,14 +55,14 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.PingResponse
     package struct PingResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 74) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 95) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.runtime.sandbox.v1.PlatformRequest
     package struct PlatformRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 75) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 96) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -73,7 +73,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.PlatformResponse
     package struct PlatformResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 76) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 97) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var platform: ContainerdTypes.Platform {
@@ -84,7 +84,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.SandboxMetricsRequest
     package struct SandboxMetricsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 77) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 98) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -95,7 +95,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.SandboxMetricsResponse
     package struct SandboxMetricsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 78) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 99) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metrics: ContainerdTypes.Metric {
@@ -106,7 +106,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.SandboxStatusRequest
     package struct SandboxStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 79) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 100) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -121,7 +121,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.SandboxStatusResponse
     package struct SandboxStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 80) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -156,7 +156,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.ShutdownSandboxRequest
     package struct ShutdownSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 81) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -167,14 +167,14 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.ShutdownSandboxResponse
     package struct ShutdownSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 82) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 103) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.runtime.sandbox.v1.StartSandboxRequest
     package struct StartSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 83) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 104) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -185,7 +185,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.StartSandboxResponse
     package struct StartSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 84) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 105) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -204,7 +204,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.StopSandboxRequest
     package struct StopSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 85) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 106) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -219,14 +219,14 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.StopSandboxResponse
     package struct StopSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 86) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 107) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.runtime.sandbox.v1.UpdateSandboxRequest
     package struct UpdateSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 87) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 108) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -245,14 +245,14 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.UpdateSandboxResponse
     package struct UpdateSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 88) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 109) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.runtime.sandbox.v1.WaitSandboxRequest
     package struct WaitSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 89) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 110) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sandboxId: String {
@@ -263,7 +263,7 @@ extension ShimSandbox {
 
     /// containerd.runtime.sandbox.v1.WaitSandboxResponse
     package struct WaitSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 90) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 111) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exitStatus: UInt32 {

@@ -6,7 +6,7 @@ package enum ShimTask {}
 extension ShimTask {
     /// containerd.task.v2.CheckpointTaskRequest
     package struct CheckpointTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 93) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 114) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -25,7 +25,7 @@ extension ShimTask {
 
     /// containerd.task.v2.CloseIORequest
     package struct CloseIORequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 94) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 115) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -44,7 +44,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ConnectRequest
     package struct ConnectRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 95) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 116) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -55,7 +55,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ConnectResponse
     package struct ConnectResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 96) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 117) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var shimPid: UInt32 {
@@ -74,7 +74,7 @@ extension ShimTask {
 
     /// containerd.task.v2.CreateTaskRequest
     package struct CreateTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 97) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 118) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -121,7 +121,7 @@ extension ShimTask {
 
     /// containerd.task.v2.CreateTaskResponse
     package struct CreateTaskResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 98) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 119) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -132,7 +132,7 @@ extension ShimTask {
 
     /// containerd.task.v2.DeleteRequest
     package struct DeleteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 99) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 120) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -147,7 +147,7 @@ extension ShimTask {
 
     /// containerd.task.v2.DeleteResponse
     package struct DeleteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 100) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 121) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -166,7 +166,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ExecProcessRequest
     package struct ExecProcessRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 101) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 122) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -201,14 +201,14 @@ extension ShimTask {
 
     /// containerd.task.v2.ExecProcessResponse
     package struct ExecProcessResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 102) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 123) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.task.v2.KillRequest
     package struct KillRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 103) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 124) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -231,7 +231,7 @@ extension ShimTask {
 
     /// containerd.task.v2.PauseRequest
     package struct PauseRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 104) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 125) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -242,7 +242,7 @@ extension ShimTask {
 
     /// containerd.task.v2.PidsRequest
     package struct PidsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 105) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 126) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -253,7 +253,7 @@ extension ShimTask {
 
     /// containerd.task.v2.PidsResponse
     package struct PidsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 106) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 127) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var processes: [ContainerdTask.ProcessInfo] {
@@ -264,7 +264,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ResizePtyRequest
     package struct ResizePtyRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 107) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 128) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -287,7 +287,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ResumeRequest
     package struct ResumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 108) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 129) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -298,7 +298,7 @@ extension ShimTask {
 
     /// containerd.task.v2.ShutdownRequest
     package struct ShutdownRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 109) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 130) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -313,7 +313,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StartRequest
     package struct StartRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 110) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 131) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -328,7 +328,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StartResponse
     package struct StartResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 111) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 132) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -339,7 +339,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StateRequest
     package struct StateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 112) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 133) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -354,7 +354,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StateResponse
     package struct StateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 113) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 134) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -405,7 +405,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StatsRequest
     package struct StatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 114) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 135) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -416,7 +416,7 @@ extension ShimTask {
 
     /// containerd.task.v2.StatsResponse
     package struct StatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 115) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 136) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: Google.AnyValue {
@@ -427,7 +427,7 @@ extension ShimTask {
 
     /// containerd.task.v2.UpdateTaskRequest
     package struct UpdateTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 116) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 137) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -446,7 +446,7 @@ extension ShimTask {
 
     /// containerd.task.v2.WaitRequest
     package struct WaitRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 117) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 138) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -461,7 +461,7 @@ extension ShimTask {
 
     /// containerd.task.v2.WaitResponse
     package struct WaitResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 118) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 139) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exitStatus: UInt32 {

@@ -6,7 +6,7 @@ package enum ShimTaskV3 {}
 extension ShimTaskV3 {
     /// containerd.task.v3.CheckpointTaskRequest
     package struct CheckpointTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 119) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 140) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -25,7 +25,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.CloseIORequest
     package struct CloseIORequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 120) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 141) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -44,7 +44,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ConnectRequest
     package struct ConnectRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 121) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 142) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -55,7 +55,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ConnectResponse
     package struct ConnectResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 122) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 143) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var shimPid: UInt32 {
@@ -74,7 +74,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.CreateTaskRequest
     package struct CreateTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 123) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 144) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -121,7 +121,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.CreateTaskResponse
     package struct CreateTaskResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 124) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 145) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -132,7 +132,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.DeleteRequest
     package struct DeleteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 125) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 146) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -147,7 +147,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.DeleteResponse
     package struct DeleteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 126) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 147) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -166,7 +166,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ExecProcessRequest
     package struct ExecProcessRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 127) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 148) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -201,14 +201,14 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ExecProcessResponse
     package struct ExecProcessResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 128) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 149) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// containerd.task.v3.KillRequest
     package struct KillRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 129) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 150) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -231,7 +231,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.PauseRequest
     package struct PauseRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 130) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 151) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -242,7 +242,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.PidsRequest
     package struct PidsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 131) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 152) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -253,7 +253,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.PidsResponse
     package struct PidsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 132) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 153) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var processes: [ContainerdTask.ProcessInfo] {
@@ -264,7 +264,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ResizePtyRequest
     package struct ResizePtyRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 133) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 154) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -287,7 +287,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ResumeRequest
     package struct ResumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 134) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 155) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -298,7 +298,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.ShutdownRequest
     package struct ShutdownRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 135) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 156) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -313,7 +313,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StartRequest
     package struct StartRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 136) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 157) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -328,7 +328,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StartResponse
     package struct StartResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 137) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 158) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pid: UInt32 {
@@ -339,7 +339,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StateRequest
     package struct StateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 138) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 159) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -354,7 +354,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StateResponse
     package struct StateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 139) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 160) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -405,7 +405,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StatsRequest
     package struct StatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 140) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 161) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -416,7 +416,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.StatsResponse
     package struct StatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 141) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 162) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: Google.AnyValue {
@@ -427,7 +427,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.UpdateTaskRequest
     package struct UpdateTaskRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 142) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 163) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -446,7 +446,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.WaitRequest
     package struct WaitRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 143) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 164) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -461,7 +461,7 @@ extension ShimTaskV3 {
 
     /// containerd.task.v3.WaitResponse
     package struct WaitResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 144) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 165) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exitStatus: UInt32 {

@@ -39,3 +39,13 @@ int martlet_set_link_attribute(const char *path, const char *name, const void *v
 
 /* Copies a file's extended attributes to another, but for those that overlayfs keeps for itself. */
 int martlet_copy_attributes(int from, int to);
+
+/* Fills an empty file with what a regular one holds: by shared blocks where the file system has them, and holes stay. */
+int martlet_copy_content(int from, int to);
+
+/* Gives an open directory a project that all which is made in it inherits (FS_IOC_FSSETXATTR). */
+int martlet_set_project(int directory, uint32_t project);
+
+/* A project's quota on the file system of an open file (quotactl_fd(2), Linux 5.14), in bytes. A limit of 0 is none. */
+int martlet_get_project_quota(int descriptor, uint32_t project, uint64_t *limit, uint64_t *used);
+int martlet_set_project_quota(int descriptor, uint32_t project, uint64_t limit);

@@ -1,11 +1,15 @@
 /// A feature that Kubernetes 1.32 has and leaves switched off, and that can be switched on here.
 package enum Feature: String, CaseIterable, Sendable {
+    /// HorizontalPodAutoscalers with `minReplicas: 0` (KEP-2021).
+    case hpaScaleToZero = "HPAScaleToZero"
     /// Volumes that hold what an image does (KEP-4639).
     case imageVolume = "ImageVolume"
     /// Other CPUs and memory for containers while they run (KEP-1287).
     case inPlacePodVerticalScaling = "InPlacePodVerticalScaling"
     /// The `allocatedResources` of resizable containers, in their status.
     case inPlacePodVerticalScalingAllocatedStatus = "InPlacePodVerticalScalingAllocatedStatus"
+    /// Rolling updates of StatefulSets that replace several pods at a time (KEP-961).
+    case maxUnavailableStatefulSet = "MaxUnavailableStatefulSet"
     /// The whole of `/proc` for containers whose pods have users of their own (KEP-4265).
     case procMountType = "ProcMountType"
     /// Pods that do without the groups which their images give to their users (KEP-3619).

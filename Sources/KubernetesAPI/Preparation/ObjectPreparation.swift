@@ -15,7 +15,7 @@ package enum ObjectPreparation {
             Self.edit(AppsV1.DaemonSet.self, object: &object) {
                 TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
             }
-        default: Self.normalize(&object)
+        default: Self.normalize(&object, gates)
         }
     }
 
@@ -29,8 +29,14 @@ package enum ObjectPreparation {
     }
 
     /// The steps that creates and updates share.
-    private static func normalize(_ object: inout Message) {
+    private static func normalize(_ object: inout Message, _ gates: FeatureGates) {
         switch object.schema {
+        case AppsV1.StatefulSet.schema where gates.has(.maxUnavailableStatefulSet):
+            Self.edit(AppsV1.StatefulSet.self, object: &object) { set in
+                guard var rolling = set.spec.updateStrategy.rollingUpdate else { return }
+                rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString(1)
+                set.spec.updateStrategy.rollingUpdate = rolling
+            }
         case CoreV1.PersistentVolumeClaim.schema:
             Self.edit(CoreV1.PersistentVolumeClaim.self, object: &object) { VolumeDataSource.align(&$0.spec) }
         case APIExtensionsV1.CustomResourceDefinition.schema:
@@ -76,7 +82,7 @@ package enum ObjectPreparation {
                 let isChanged = set.spec.template != oldSet.spec.template
                 TemplateGeneration.set(isChanged ? generation &+ 1 : generation, on: &set.metadata)
             }
-        default: Self.normalize(&object)
+        default: Self.normalize(&object, gates)
         }
     }
 

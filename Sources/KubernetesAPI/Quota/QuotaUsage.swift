@@ -91,7 +91,9 @@ package enum QuotaUsage {
         if !storageClass.isEmpty {
             usage["\(storageClass)\(Self.classMark)persistentvolumeclaims"] = Quantity(1)
         }
-        if let request = claim.spec.resources.requests["storage"]?.amount {
+        // A request that is lowered after a failed expansion frees nothing of what may have been allocated.
+        let sizes = [claim.spec.resources.requests["storage"], claim.status.allocatedResources["storage"]]
+        if let request = sizes.compactMap({ $0?.amount }).max() {
             usage["requests.storage"] = request
             if !storageClass.isEmpty { usage["\(storageClass)\(Self.classMark)requests.storage"] = request }
         }

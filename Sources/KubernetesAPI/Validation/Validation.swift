@@ -3,11 +3,16 @@ package import Wire
 /// Says what is wrong with an object, in Kubernetes' words and order. The object has its defaults.
 package enum Validation {
     /// Validates an object on create.
-    package static func create(_ object: Message, _ resource: ResourceDefinition) -> [FieldError] {
+    package static func create(
+        _ object: Message,
+        _ resource: ResourceDefinition,
+        features: FeatureGates = FeatureGates()
+    ) -> [FieldError] {
         // Reviews and bindings are answered, not kept: they need no name.
         let isStored = resource.storagePrefix != nil
         var errors = isStored ? ObjectMetaRules.errors(ObjectMetadata.of(object), resource) : []
         if let custom = resource.custom { return custom.errors(object, resource, after: errors).eachOnce }
+        errors += AutoscalerRules.minimumErrors(object, from: nil, features: features)
         errors += ValidationRules.create[object.schema]?(object) ?? []
         errors += ValidationRules.creation[object.schema]?(object) ?? []
         return Self.withSchemaErrors(errors, object)
@@ -19,7 +24,8 @@ package enum Validation {
         _ object: Message,
         from old: Message,
         _ resource: ResourceDefinition,
-        subresource: String = ""
+        subresource: String = "",
+        features: FeatureGates = FeatureGates()
     ) -> [FieldError] {
         let metadata = ObjectMetadata.of(object)
         var errors = ObjectMetaRules.updateErrors(metadata, from: ObjectMetadata.of(old))
@@ -30,6 +36,7 @@ package enum Validation {
             if subresource == "status" { errors += ValidationRules.status[object.schema]?(object, old) ?? [] }
             return (errors + (ValidationRules.part[object.schema]?(object, old, subresource) ?? [])).eachOnce
         }
+        errors += AutoscalerRules.minimumErrors(object, from: old, features: features)
         let own = ValidationRules.create[object.schema]?(object) ?? []
         let change =
             (ValidationRules.update[object.schema]?(object, old) ?? []) + ImmutableFields.errors(object, from: old)

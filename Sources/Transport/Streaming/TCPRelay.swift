@@ -20,11 +20,12 @@ package final class TCPRelay: Sendable {
 
     private static let connectTimeout = TimeAmount.seconds(1)
 
-    private let targets: @Sendable () -> [Target]
+    private let targets: @Sendable (_ client: String) -> [Target]
     private let upstreams = Mutex<[ObjectIdentifier: (channel: any Channel, target: Target)]>([:])
 
-    /// - Parameter targets: the servers in the order in which they are tried; called for each connection.
-    package init(targets: @escaping @Sendable () -> [Target]) {
+    /// - Parameter targets: the servers in the order in which they are tried; called for each connection with the
+    ///   client's IP address. None refuses it.
+    package init(targets: @escaping @Sendable (_ client: String) -> [Target]) {
         self.targets = targets
     }
 
@@ -47,7 +48,9 @@ package final class TCPRelay: Sendable {
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
                 .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
                 .childChannelOption(.autoRead, value: false)
-                .childChannelInitializer { self.connect($0, to: self.targets()[...]) }
+                .childChannelOption(.allowRemoteHalfClosure, value: true)
+                .childChannelOption(.socketOption(.so_keepalive), value: 1)
+                .childChannelInitializer { self.connect($0, to: self.targets($0.remoteAddress?.ipAddress ?? "")[...]) }
                 .bind(host: host, port: port).get()
         } catch {
             throw TransportError.listening(at: .tcp(host: host, port: port), error)
@@ -69,6 +72,7 @@ package final class TCPRelay: Sendable {
         return ClientBootstrap(group: loop).connectTimeout(Self.connectTimeout)
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelOption(.autoRead, value: false)
+            .channelOption(.allowRemoteHalfClosure, value: true)
             .connect(toHost: target.host, port: target.port)
             .flatMapThrowing { try self.join(client, to: $0, of: target) }
             .flatMapError { _ in self.connect(client, to: targets.dropFirst()) }
@@ -106,6 +110,13 @@ extension TCPRelay {
 
         func channelWritabilityChanged(context: ChannelHandlerContext) {
             try? self.far.syncOptions?.setOption(.autoRead, value: context.channel.isWritable)
+        }
+
+        /// A peer that has sent everything may still wait for the answer.
+        func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+            guard event as? ChannelEvent == .inputClosed else { return }
+            let far = self.far
+            far.writeAndFlush(ByteBuffer()).whenComplete { _ in far.close(mode: .output, promise: nil) }
         }
 
         func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }

@@ -24,7 +24,7 @@ struct FeatureGateTests {
 
     @Test func whatIsUnknownIsToldWhatIsKnown() {
         let error = #expect(throws: FeatureGates.ParsingError.self) { try FeatureGates(parsing: "ImageVolum=true") }
-        let expected = "feature gate ImageVolum cannot be switched; these can: AllAlpha, AllBeta, ImageVolume, "
+        let expected = "feature gate ImageVolum cannot be switched; these can: AllAlpha, AllBeta, "
         #expect(error?.description.hasPrefix(expected) == true)
     }
 }

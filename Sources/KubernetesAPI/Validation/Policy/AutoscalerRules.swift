@@ -17,15 +17,24 @@ enum AutoscalerRules {
         }
     }
 
+    /// The errors of `minReplicas`, which may be 0 with `HPAScaleToZero`, or where it was 0 before.
+    static func minimumErrors(_ object: Message, from old: Message?, features: FeatureGates) -> [FieldError] {
+        typealias Autoscaler = AutoscalingV2.HorizontalPodAutoscaler
+        guard object.schema == Autoscaler.schema, let minimum = Autoscaler(underlying: object).spec.minReplicas else {
+            return []
+        }
+        let wasZero = old.map { Autoscaler(underlying: $0).spec.minReplicas == 0 } ?? false
+        let bound: Int32 = wasZero || features.has(.hpaScaleToZero) ? 0 : 1
+        guard minimum < bound else { return [] }
+        return [.invalid("spec.minReplicas", .integer(minimum), "must be greater than or equal to \(bound)")]
+    }
+
     private static func replicaErrors(
         _ spec: AutoscalingV2.HorizontalPodAutoscalerSpec,
         _ path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
         let (min, max) = (spec.minReplicas, spec.maxReplicas)
-        if let min, min < 1 {
-            errors.append(.invalid(path.child("minReplicas"), .integer(min), "must be greater than or equal to 1"))
-        }
         let place = path.child("maxReplicas")
         if max < 1 { errors.append(.invalid(place, .integer(max), "must be greater than 0")) }
         if let min, max < min {

@@ -57,8 +57,11 @@ enum StatefulSetRules {
             let value = BadValue.raw("apps.RollingUpdateStatefulSetStrategy{}")
             return strategy.rollingUpdate == nil ? [] : [.invalid(path.child("rollingUpdate"), value, detail)]
         case "RollingUpdate":
-            let place = path.child("rollingUpdate").child("partition")
-            return Check.nonNegative(strategy.rollingUpdate?.partition, place)
+            let errors = Check.nonNegative(strategy.rollingUpdate?.partition, path.child("rollingUpdate.partition"))
+            guard let most = strategy.rollingUpdate?.maxUnavailable else { return errors }
+            let place = path.child("rollingUpdate.maxUnavailable")
+            let zero: [FieldError] = WorkloadRules.isZero(most) ? [.invalid(place, BadValue(most), "cannot be 0")] : []
+            return errors + Check.countOrPercent(most, place) + zero + Check.notMoreThanAll(most, place)
         default:
             return [.invalid(path, .string(strategy.type), "must be 'RollingUpdate' or 'OnDelete'")]
         }

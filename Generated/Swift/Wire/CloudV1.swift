@@ -1,0 +1,398 @@
+// Made by protoc-gen-martlet from cloud/v1.proto. Do not edit.
+
+/// The messages of martlet.cloud.v1.
+package enum CloudV1 {}
+
+extension CloudV1 {
+    /// martlet.cloud.v1.InstanceState
+    package struct InstanceState: ProtobufEnum {
+        package var rawValue: Int32
+        package init(rawValue: Int32) { self.rawValue = rawValue }
+        package static let instanceStateUnspecified = InstanceState(rawValue: 0)
+        package static let instanceStateRunning = InstanceState(rawValue: 1)
+        package static let instanceStateShutdown = InstanceState(rawValue: 2)
+        package static let instanceStateGone = InstanceState(rawValue: 3)
+    }
+
+    /// martlet.cloud.v1.GetProviderInfoRequest
+    package struct GetProviderInfoRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 0) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// martlet.cloud.v1.GetProviderInfoResponse
+    package struct GetProviderInfoResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var instances: Bool {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var routes: Bool {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var loadBalancers: Bool {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.NodeAddress
+    package struct NodeAddress: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 2) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var type: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var address: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.Node
+    package struct Node: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 3) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var providerId: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var addresses: [CloudV1.NodeAddress] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.GetInstanceRequest
+    package struct GetInstanceRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 4) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var node: CloudV1.Node {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.GetInstanceResponse
+    package struct GetInstanceResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 5) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var state: CloudV1.InstanceState {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var providerId: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var addresses: [CloudV1.NodeAddress] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        package var instanceType: String {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        package var zone: String {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+        package var region: String {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+        package var labels: [String: String] {
+            get { self.underlying[map: 7] }
+            set { self.underlying[map: 7] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.Route
+    package struct Route: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 6) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var destinationCidr: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var target: CloudV1.Node {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.ListRoutesRequest
+    package struct ListRoutesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 7) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var clusterName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.ListRoutesResponse
+    package struct ListRoutesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 8) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var routes: [CloudV1.Route] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.CreateRouteRequest
+    package struct CreateRouteRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 9) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var clusterName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var route: CloudV1.Route {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.CreateRouteResponse
+    package struct CreateRouteResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 10) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// martlet.cloud.v1.DeleteRouteRequest
+    package struct DeleteRouteRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 11) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var clusterName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var route: CloudV1.Route {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.DeleteRouteResponse
+    package struct DeleteRouteResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 12) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// martlet.cloud.v1.Port
+    package struct Port: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 13) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var `protocol`: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var port: Int32 {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var nodePort: Int32 {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        package var appProtocol: String {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.LoadBalancer
+    package struct LoadBalancer: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 14) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var serviceNamespace: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var serviceName: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var annotations: [String: String] {
+            get { self.underlying[map: 4] }
+            set { self.underlying[map: 4] = newValue }
+        }
+        package var ports: [CloudV1.Port] {
+            get { self.underlying[list: 5] }
+            set { self.underlying[list: 5] = newValue }
+        }
+        package var loadBalancerIp: String {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+        package var sourceRanges: [String] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        package var ipFamilies: [String] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
+        package var sessionAffinity: String {
+            get { self.underlying[9] }
+            set { self.underlying[9] = newValue }
+        }
+        package var externalTrafficPolicy: String {
+            get { self.underlying[10] }
+            set { self.underlying[10] = newValue }
+        }
+        package var healthCheckNodePort: Int32 {
+            get { self.underlying[11] }
+            set { self.underlying[11] = newValue }
+        }
+        package var ingress: [CloudV1.Ingress] {
+            get { self.underlying[list: 12] }
+            set { self.underlying[list: 12] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.Ingress
+    package struct Ingress: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 15) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var ip: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var hostname: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var ipMode: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.EnsureLoadBalancerRequest
+    package struct EnsureLoadBalancerRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 16) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var clusterName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var loadBalancer: CloudV1.LoadBalancer {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var nodes: [CloudV1.Node] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.EnsureLoadBalancerResponse
+    package struct EnsureLoadBalancerResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 17) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var ingress: [CloudV1.Ingress] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.DeleteLoadBalancerRequest
+    package struct DeleteLoadBalancerRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 18) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var clusterName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var name: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// martlet.cloud.v1.DeleteLoadBalancerResponse
+    package struct DeleteLoadBalancerResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 19) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// The methods of martlet.cloud.v1.Identity.
+    package enum IdentityService {
+        package static let getProviderInfo = RPCMethod<CloudV1.GetProviderInfoRequest, CloudV1.GetProviderInfoResponse>(
+            service: "martlet.cloud.v1.Identity", name: "GetProviderInfo",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The methods of martlet.cloud.v1.Instances.
+    package enum InstancesService {
+        package static let getInstance = RPCMethod<CloudV1.GetInstanceRequest, CloudV1.GetInstanceResponse>(
+            service: "martlet.cloud.v1.Instances", name: "GetInstance",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The methods of martlet.cloud.v1.Routes.
+    package enum RoutesService {
+        package static let listRoutes = RPCMethod<CloudV1.ListRoutesRequest, CloudV1.ListRoutesResponse>(
+            service: "martlet.cloud.v1.Routes", name: "ListRoutes",
+            clientStreaming: false, serverStreaming: false)
+        package static let createRoute = RPCMethod<CloudV1.CreateRouteRequest, CloudV1.CreateRouteResponse>(
+            service: "martlet.cloud.v1.Routes", name: "CreateRoute",
+            clientStreaming: false, serverStreaming: false)
+        package static let deleteRoute = RPCMethod<CloudV1.DeleteRouteRequest, CloudV1.DeleteRouteResponse>(
+            service: "martlet.cloud.v1.Routes", name: "DeleteRoute",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+    /// The methods of martlet.cloud.v1.LoadBalancers.
+    package enum LoadBalancersService {
+        package static let ensureLoadBalancer = RPCMethod<CloudV1.EnsureLoadBalancerRequest, CloudV1.EnsureLoadBalancerResponse>(
+            service: "martlet.cloud.v1.LoadBalancers", name: "EnsureLoadBalancer",
+            clientStreaming: false, serverStreaming: false)
+        package static let deleteLoadBalancer = RPCMethod<CloudV1.DeleteLoadBalancerRequest, CloudV1.DeleteLoadBalancerResponse>(
+            service: "martlet.cloud.v1.LoadBalancers", name: "DeleteLoadBalancer",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+}

@@ -1,0 +1,2 @@
+/// The cloud provider for bare machines.
+package struct BareProvider: Sendable {}

@@ -1,0 +1,8 @@
+extension CSI {
+    /// The names of Martlet's own driver, which its provisioner and the node agree on.
+    package enum LocalDriver {
+        package static let name = "local.martlet.io"
+        /// The topology key, whose value is the node's name.
+        package static let nodeKey = "local.martlet.io/node"
+    }
+}
