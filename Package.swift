@@ -63,7 +63,7 @@ func readme(_ target: String) -> [String] {
 let documented: Set<String> = [
     "LocalVolumes",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
-    "Store", "Transport",
+    "Scheduler", "Store", "Transport",
 ]
 
 let package = Package(
@@ -148,7 +148,10 @@ let package = Package(
                 nio, crypto, cryptoExtras, logging,
             ]
         ),
-        library("Scheduler", ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", nio, logging, heap]),
+        library(
+            "Scheduler",
+            ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", nio, logging, deque, heap]
+        ),
         library(
             "Controllers",
             ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "RPC", "KubernetesClient", logging]
@@ -269,8 +272,11 @@ let package = Package(
         ),
         tests(
             "SchedulerTests",
-            ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Scheduler", "TestSupport"],
-            resources: [.copy("Transcripts")]
+            [
+                "Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "Scheduler", "TestSupport", nio,
+                logging,
+            ],
+            resources: [.copy("Transcripts"), .copy("Parity/answers.jsonl"), .copy("Parity/record.py")]
         ),
         tests(
             "ControllersTests",

@@ -13,8 +13,8 @@ package final class Scheduler: Sendable {
     package struct Configuration: Sendable {
         /// Reaches the API server.
         package var client: KubernetesClient
-        /// The pods that it is responsible for, by their `schedulerName`.
-        package var schedulerName = "default-scheduler"
+        /// Profiles and extenders.
+        package var settings = SchedulerSettings()
         /// Wait to be the only one; nil where there is no other: the name of this process among its like.
         package var leaderElectionIdentity: String?
         /// The time source.
@@ -38,32 +38,30 @@ package final class Scheduler: Sendable {
         }
     }
 
-    /// Bindings written at a time.
-    private static let bindingsMax = 16
+    /// Steps under way at a time: enough bindings for the store to commit many with one sync.
+    private static let stepsMax = 128
 
     private let configuration: Configuration
     private let informers: SharedInformers
-    private let recorder: EventRecorder
+    /// By the names of the profiles, under which events are reported.
+    private let recorders: [String: EventRecorder]
     private let bell = Doorbell()
     private let machine: Mutex<SchedulerMachine>
 
     /// A scheduler; nothing runs yet.
     package init(_ configuration: Configuration) {
+        let (client, clock, logger) = (configuration.client, configuration.clock, configuration.logger)
         self.configuration = configuration
-        self.machine = Mutex(SchedulerMachine(schedulerName: configuration.schedulerName, seed: configuration.seed))
-        self.informers = SharedInformers(
-            client: configuration.client,
-            clock: configuration.clock,
-            seed: configuration.seed,
-            logger: configuration.logger
+        self.machine = Mutex(SchedulerMachine(configuration.settings, seed: configuration.seed))
+        self.informers = SharedInformers(client: client, clock: clock, seed: configuration.seed, logger: logger)
+        self.recorders = Dictionary(
+            uniqueKeysWithValues: configuration.settings.profiles.keys.map {
+                ($0, EventRecorder(client: client, component: $0, clock: clock, logger: logger))
+            }
         )
-        self.recorder = EventRecorder(
-            client: configuration.client,
-            component: configuration.schedulerName,
-            clock: configuration.clock,
-            logger: configuration.logger
-        )
-        self.observe()
+        self.observePodsAndNodes()
+        self.observeStorage()
+        self.observeSelectors()
     }
 
     /// Runs until cancelled.
@@ -72,7 +70,7 @@ package final class Scheduler: Sendable {
         guard let identity = self.configuration.leaderElectionIdentity else { return try await self.runLoops() }
         let elector = LeaderElector(
             client: self.configuration.client,
-            name: "kube-scheduler",
+            name: self.configuration.settings.leaseName,
             identity: identity,
             clock: self.configuration.clock,
             logger: self.configuration.logger
@@ -83,54 +81,98 @@ package final class Scheduler: Sendable {
     private func runLoops() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await self.informers.run() }
-            group.addPart("event recorder") { await self.recorder.run() }
-            group.addPart("scheduling") { await self.schedule() }
+            for recorder in self.recorders.values { group.addPart("event recorder") { await recorder.run() } }
+            group.addPart("scheduling") {
+                let (extenders, logger) = (self.configuration.settings.extenders, self.configuration.logger)
+                try await Extenders.with(extenders, logger: logger) { await self.schedule(with: $0) }
+            }
             try await group.next()
         }
     }
 
     // MARK: Watching
 
-    private func observe() {
-        self.informers.onChange(InformerScope(CoreV1.Pod.resource)) { [unowned self] change in
+    private func observePodsAndNodes() {
+        let unfinished = "status.phase!=Succeeded,status.phase!=Failed"
+        self.informers.onChange(InformerScope(CoreV1.Pod.resource, fieldSelector: unfinished)) {
+            [unowned self] change in
             let old = change.old.map(CoreV1.Pod.init(underlying:))
-            let new = change.new.map(CoreV1.Pod.init(underlying:))
-            self.update { $0.podChanged(from: old, to: new, now: $1) }
+            guard let pod = (change.new.map(CoreV1.Pod.init(underlying:)) ?? old).map(ScheduledPod.init) else { return }
+            self.update { $0.podChanged(from: old, to: pod, isGone: change.new == nil, now: $1) }
         }
-        self.informers.onChange(InformerScope(CoreV1.Node.resource)) { [unowned self] change in
-            let old = change.old.map(CoreV1.Node.init(underlying:))
-            let new = change.new.map(CoreV1.Node.init(underlying:))
-            self.update { $0.nodeChanged(from: old, to: new, now: $1) }
+        self.observe(CoreV1.Node.resource) { $0.nodeChanged(from: $1.old, to: $1.new, now: $1.now) }
+        self.observe(PolicyV1.PodDisruptionBudget.resource) { $0.budgetChanged($1.key, to: $1.new) }
+    }
+
+    private func observeStorage() {
+        func observe<Object>(
+            _ resource: GroupVersionResource,
+            _ set: @escaping @Sendable (ClusterState, Change<Object>) -> Void
+        ) {
+            self.observe(resource) { machine, change in machine.storageChanged(now: change.now) { set($0, change) } }
         }
-        self.informers.onChange(InformerScope(CoreV1.PersistentVolumeClaim.resource)) { [unowned self] change in
-            let claim = change.new.map(CoreV1.PersistentVolumeClaim.init(underlying:))
-            self.volumesChanged { $0.set(claim, ObjectKey(change.metadata)) }
+        observe(CoreV1.PersistentVolumeClaim.resource) { $0.volumes.set($1.new, $1.key) }
+        observe(CoreV1.PersistentVolume.resource) { (cluster, change: Change<CoreV1.PersistentVolume>) in
+            cluster.volumes.set(change.new, named: change.key.name)
         }
-        self.informers.onChange(InformerScope(CoreV1.PersistentVolume.resource)) { [unowned self] change in
-            let volume = change.new.map(CoreV1.PersistentVolume.init(underlying:))
-            self.volumesChanged { $0.set(volume, named: change.metadata.name) }
-        }
-        self.informers.onChange(InformerScope(StorageV1.StorageClass.resource)) { [unowned self] change in
-            let storageClass = change.new.map(StorageV1.StorageClass.init(underlying:))
-            self.volumesChanged { $0.set(storageClass, named: change.metadata.name) }
-        }
-        self.informers.onChange(InformerScope(PolicyV1.PodDisruptionBudget.resource)) { [unowned self] change in
-            let budget = change.new.map(PolicyV1.PodDisruptionBudget.init(underlying:))
-            self.machine.withLock { $0.budgetChanged(ObjectKey(change.metadata), to: budget) }
-        }
-        self.informers.onChange(InformerScope(CoreV1.Namespace.resource)) { [unowned self] change in
-            let metadata = change.metadata
-            let labels = change.new == nil ? nil : metadata.labels
-            self.machine.withLock { $0.namespaceChanged(metadata.name, labels: labels) }
+        observe(StorageV1.StorageClass.resource) { $0.volumes.classes[$1.key.name] = $1.new }
+        observe(StorageV1.CSIDriver.resource) { $0.volumes.drivers[$1.key.name] = $1.new }
+        observe(StorageV1.CSIStorageCapacity.resource) { $0.volumes.capacities[$1.key] = $1.new }
+        observe(StorageV1.CSINode.resource) { $0.setVolumeLimits($1.new, named: $1.key.name) }
+        observe(StorageV1.VolumeAttachment.resource) { (cluster, change: Change<StorageV1.VolumeAttachment>) in
+            if let old = change.old { cluster.volumes.set(old, exists: false) }
+            if let new = change.new { cluster.volumes.set(new, exists: true) }
         }
     }
 
-    private func volumesChanged(_ change: (inout VolumeState) -> Void) {
-        self.update { $0.volumesChanged(now: $1, change) }
+    private func observeSelectors() {
+        /// Most changes of these objects leave the part that `read` gives as it is.
+        func observe<Object: TypedMessage, Part: Equatable & Sendable>(
+            _ resource: GroupVersionResource,
+            reading read: @escaping @Sendable (Object) -> Part?,
+            _ set: @escaping @Sendable (ClusterState, (key: ObjectKey, old: Part?, new: Part?)) -> Void
+        ) {
+            self.observe(resource) { (machine, change: Change<Object>) in
+                let (old, new) = (change.old.flatMap(read), change.new.flatMap(read))
+                if old != new { machine.selectionChanged { set($0, (change.key, old, new)) } }
+            }
+        }
+        observe(CoreV1.Namespace.resource, reading: \CoreV1.Namespace.metadata.labels) {
+            $0.setNamespace($1.key.name, labels: $1.new)
+        }
+        observe(CoreV1.Service.resource, reading: \CoreV1.Service.spec.selector) {
+            $0.selectors.serviceChanged($1.key, from: $1.old ?? [:], to: $1.new ?? [:])
+        }
+        observe(AppsV1.ReplicaSet.resource, reading: \AppsV1.ReplicaSet.spec.selector) {
+            $0.selectors.set($1.new, of: .init(kind: "ReplicaSet", key: $1.key))
+        }
+        observe(AppsV1.StatefulSet.resource, reading: \AppsV1.StatefulSet.spec.selector) {
+            $0.selectors.set($1.new, of: .init(kind: "StatefulSet", key: $1.key))
+        }
+        observe(CoreV1.ReplicationController.resource, reading: \CoreV1.ReplicationController.spec.selector) {
+            let selector = $1.new.map { labels in MetaV1.LabelSelector { $0.matchLabels = labels } }
+            $0.selectors.set(selector, of: .init(kind: "ReplicationController", key: $1.key))
+        }
     }
 
-    /// Gives the machine an input after which a pod may be due.
-    private func update(_ input: (inout SchedulerMachine, _ now: Instant) -> Void) {
+    private struct Change<Object: TypedMessage>: Sendable {
+        var key: ObjectKey
+        var old, new: Object?
+        var now: Instant
+    }
+
+    private func observe<Object>(
+        _ resource: GroupVersionResource,
+        _ input: @escaping @Sendable (inout SchedulerMachine, Change<Object>) -> Void
+    ) {
+        self.informers.onChange(InformerScope(resource)) { [unowned self] change in
+            let (old, new) = (change.old.map(Object.init(underlying:)), change.new.map(Object.init(underlying:)))
+            self.update { input(&$0, Change(key: ObjectKey(change.metadata), old: old, new: new, now: $1)) }
+        }
+    }
+
+    /// Gives the machine an input after which a step may be due.
+    private func update(_ input: @Sendable (inout SchedulerMachine, _ now: Instant) -> Void) {
         let now = self.configuration.clock.steady()
         self.machine.withLock { input(&$0, now) }
         self.bell.ring()
@@ -138,94 +180,100 @@ package final class Scheduler: Sendable {
 
     // MARK: Deciding
 
-    private func schedule() async {
+    private func schedule(with extenders: Extenders) async {
         await self.informers.waitForSync()
         await withTaskGroup(of: Void.self) { group in
-            var writes = 0
+            var steps = 0
             while !Task.isCancelled {
                 let now = self.configuration.clock.steady()
-                let step = self.machine.withLock { $0.step(now: now) }
-                switch step {
+                switch self.machine.withLock({ $0.step(now: now) }) {
                 case .wait(let until): await self.bell.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.bell.wait()
-                case .bind, .selectNode, .report, .preempt:
-                    if writes == Self.bindingsMax {
-                        await group.next()
-                        writes -= 1
-                    }
-                    writes += 1
-                    group.addTask { await self.carryOut(step) }
+                case let step:
+                    group.addTask { await self.carryOut(step, extenders) }
+                    if steps < Self.stepsMax { steps += 1 } else { await group.next() }
                 }
             }
             group.cancelAll()
         }
     }
 
-    private func carryOut(_ step: SchedulerMachine.Step) async {
+    private func carryOut(_ step: SchedulerMachine.Step, _ extenders: Extenders) async {
         switch step {
-        case .bind(let pod, let node): await self.bind(pod, to: node)
-        case .selectNode(let claims): await self.write(claims)
+        case .bind(let pod, let node): await self.bind(pod, to: node, extenders)
+        case .bindVolumes(let pod, let writes): await self.write(writes, for: pod)
+        case .consultExtenders(let pod, let nodes):
+            let answer: Result<ExtenderVerdict, ExtenderError>
+            do { answer = .success(try await extenders.judge(nodes, for: pod)) } catch { answer = .failure(error) }
+            self.update { $0.extendersAnswered(answer, now: $1) }
+        case .vetPreemption(let pod, let diagnosis):
+            let vetted = await extenders.vetted(diagnosis, for: pod)
+            self.update { $0.extendersVetted(vetted, for: pod, now: $1) }
+        case .preempt(let pod, let candidate, let outdone, let diagnosis):
+            let isDone = await self.preempt(candidate, for: pod, outdone: outdone)
+            await self.report(pod, message: diagnosis.message, nominatedNode: isDone ? candidate.node : nil)
+            guard isDone else { return self.update { $0.preemptionFailed(for: pod, now: $1) } }
+            self.update { $0.didPreempt(for: pod, plugins: diagnosis.plugins, now: $1) }
         case .report(let pod, let message, let withdrawsNomination):
-            let node = withdrawsNomination ? "" : nil
-            await self.report(pod, reason: "Unschedulable", message: message, nominatedNode: node)
-        case .preempt(let pod, let candidate, let outdone, let message, let plugins):
-            let isDone = await self.preempt(candidate, for: pod, outdone)
-            if isDone {
-                self.update { $0.didPreempt(for: pod, plugins: plugins, now: $1) }
-            } else {
-                self.update { $0.preemptionFailed(for: pod, now: $1) }
-            }
-            let node = isDone ? candidate.node : nil
-            await self.report(pod, reason: "Unschedulable", message: message, nominatedNode: node)
+            await self.report(pod, message: message, nominatedNode: withdrawsNomination ? "" : nil)
+        case .reportError(let pod, let message): await self.report(pod, reason: "SchedulerError", message: message)
         case .wait, .idle: return
         }
     }
 
     // MARK: Writing
 
-    private func bind(_ pod: CoreV1.Pod, to node: String) async {
-        let key = ObjectKey(pod.metadata)
-        let binding = CoreV1.Binding {
-            $0.metadata.namespace = key.namespace
-            $0.metadata.name = key.name
-            $0.metadata.uid = pod.metadata.uid
-            $0.target.kind = "Node"
-            $0.target.name = node
-        }
+    private func recorder(for pod: ScheduledPod) -> EventRecorder? {
+        self.recorders[pod.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName]
+    }
+
+    private func bind(_ pod: ScheduledPod, to node: String, _ extenders: Extenders) async {
         do {
-            try await self.configuration.client.create(
-                subresource: "binding",
-                of: CoreV1.Pod.self,
-                namespace: key.namespace,
-                name: key.name,
-                binding
-            )
-            let message = "Successfully assigned \(key) to \(node)"
-            self.recorder.record(pod, .normal, reason: "Scheduled", message: message)
+            if try await !extenders.bind(pod, to: node) { try await self.createBinding(of: pod, to: node) }
+            let message = "Successfully assigned \(pod.key) to \(node)"
+            self.recorder(for: pod)?.record(pod.pod, .normal, reason: "Scheduled", message: message)
         } catch {
             guard !Task.isCancelled else { return }
-            await self.bindingFailed(pod, error)
+            let isGone = (error as? StatusError)?.isNotFound ?? false
+            let message = error is ExtenderError ? "\(error)" : "running Bind plugin \"DefaultBinder\": \(error)"
+            self.update { $0.bindingFailed(of: pod, message: isGone ? nil : message, now: $1) }
         }
     }
 
-    /// Tells whoever binds claims which node theirs is. A claim that changed meanwhile wakes the pod, and is told then.
-    private func write(_ claims: [CoreV1.PersistentVolumeClaim]) async {
-        for claim in claims {
-            do {
-                try await self.configuration.client.update(claim)
-            } catch {
-                self.configuration.logger.debug(
-                    "failed to set selected-node on PVC",
-                    metadata: ["claim": "\(ObjectKey(claim.metadata))", LogKey.error: "\(error)"]
-                )
+    private func createBinding(of pod: ScheduledPod, to node: String) async throws {
+        let binding = CoreV1.Binding {
+            $0.metadata.namespace = pod.key.namespace
+            $0.metadata.name = pod.key.name
+            $0.metadata.uid = pod.uid
+            $0.target.kind = "Node"
+            $0.target.name = node
+        }
+        try await self.configuration.client.create(
+            subresource: "binding",
+            of: CoreV1.Pod.self,
+            namespace: pod.key.namespace,
+            name: pod.key.name,
+            binding
+        )
+    }
+
+    private func write(_ writes: [ClaimPlan.Write], for pod: ScheduledPod) async {
+        do {
+            for write in writes {
+                switch write {
+                case .claim(let claim): try await self.configuration.client.update(claim)
+                case .volume(let volume): try await self.configuration.client.update(volume)
+                }
             }
+        } catch {
+            self.update { $0.volumeWriteFailed(for: pod, error: "\(error)", now: $1) }
         }
     }
 
     /// Ends the pods that are in another's way. False when that failed, so that the next attempt has to see.
-    private func preempt(_ candidate: PreemptionCandidate, for pod: CoreV1.Pod, _ outdone: [CoreV1.Pod]) async -> Bool {
+    private func preempt(_ candidate: PreemptionCandidate, for pod: ScheduledPod, outdone: [CoreV1.Pod]) async -> Bool {
         do {
-            for victim in candidate.victims { try await self.end(victim.pod, for: pod, on: candidate.node) }
+            for victim in candidate.victims { try await self.end(victim, for: pod, on: candidate.node) }
             for other in outdone {
                 try await self.patchStatus(
                     other,
@@ -236,30 +284,33 @@ package final class Scheduler: Sendable {
         } catch {
             self.configuration.logger.warning(
                 "preemption failed",
-                metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
+                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
             )
             return false
         }
     }
 
-    private func end(_ victim: CoreV1.Pod, for pod: CoreV1.Pod, on node: String) async throws {
-        let key = ObjectKey(victim.metadata)
-        let name = pod.spec.schedulerName
+    private func end(_ victim: ScheduledPod, for pod: ScheduledPod, on node: String) async throws {
+        let (key, name) = (victim.key, pod.pod.spec.schedulerName)
         do {
-            if !PreemptionCondition.isSet(on: victim) {
-                let now = self.configuration.clock.now()
-                try await self.patchStatus(victim, PreemptionCondition.patch(victim, schedulerName: name, now: now))
+            if !PreemptionCondition.isSet(on: victim.pod) {
+                let patch = PreemptionCondition.patch(
+                    victim.pod,
+                    schedulerName: name,
+                    now: self.configuration.clock.now()
+                )
+                try await self.patchStatus(victim.pod, patch)
             }
             try await self.configuration.client.delete(CoreV1.Pod.self, namespace: key.namespace, name: key.name)
         } catch let error as StatusError where error.isNotFound {
             return
         }
-        let message = "Preempted by pod \(pod.metadata.uid) on node \(node)"
-        self.recorder.record(victim, .normal, reason: "Preempted", message: message)
+        let message = "Preempted by pod \(pod.uid) on node \(node)"
+        self.recorder(for: pod)?.record(victim.pod, .normal, reason: "Preempted", message: message)
     }
 
     private func patchStatus(_ pod: CoreV1.Pod, _ patch: JSONValue) async throws {
-        let patched = try await self.configuration.client.patch(
+        _ = try await self.configuration.client.patch(
             CoreV1.Pod.self,
             namespace: pod.metadata.namespace,
             name: pod.metadata.name,
@@ -267,36 +318,35 @@ package final class Scheduler: Sendable {
             bytes: patch.encoded,
             subresource: "status"
         )
-        self.informers.observe(written: patched.underlying, in: CoreV1.Pod.resource)
-    }
-
-    private func bindingFailed(_ pod: CoreV1.Pod, _ error: any Error) async {
-        let isGone = (error as? StatusError)?.isNotFound ?? false
-        self.update { $0.bindingFailed(of: pod, isGone: isGone, now: $1) }
-        if !isGone { await self.report(pod, reason: "SchedulerError", message: "binding rejected: \(error)") }
     }
 
     /// Tells the pod's owner why it waits: as an event, and in its status when that is news.
     /// - Parameter nominatedNode: where room is being made for it, empty where nowhere any more; nil: as before.
-    private func report(_ pod: CoreV1.Pod, reason: String, message: String, nominatedNode: String? = nil) async {
-        self.recorder.record(pod, .warning, reason: "FailedScheduling", message: message)
-        let condition = PodScheduledCondition.updated(
-            pod,
-            reason: reason,
-            message: message,
-            now: self.configuration.clock.now()
-        )
-        var updated = condition ?? pod
-        if let nominatedNode { updated.status.nominatedNodeName = nominatedNode }
-        guard condition != nil || updated.status.nominatedNodeName != pod.status.nominatedNodeName else { return }
+    private func report(
+        _ pod: ScheduledPod,
+        reason: String = "Unschedulable",
+        message: String,
+        nominatedNode: String? = nil
+    ) async {
+        self.recorder(for: pod)?.record(pod.pod, .warning, reason: "FailedScheduling", message: message)
+        let (client, now) = (self.configuration.client, self.configuration.clock.now())
+        func write(over current: CoreV1.Pod) async throws {
+            guard current.metadata.uid == pod.uid, current.spec.nodeName.isEmpty else { return }
+            var updated = PodScheduledCondition.updated(current, reason: reason, message: message, now: now) ?? current
+            if let nominatedNode { updated.status.nominatedNodeName = nominatedNode }
+            if updated.status != current.status { try await client.updateStatus(updated) }
+        }
         do {
-            let written = try await self.configuration.client.updateStatus(updated)
-            self.informers.observe(written: written.underlying, in: CoreV1.Pod.resource)
+            do {
+                try await write(over: pod.pod)
+            } catch let error as StatusError where error.isConflict {
+                try await write(over: client.get(CoreV1.Pod.self, namespace: pod.key.namespace, name: pod.key.name))
+            }
         } catch {
-            // The pod has changed or gone meanwhile; if it still waits, the next attempt will say so.
+            // The pod has gone meanwhile, or the next attempt will say so.
             self.configuration.logger.debug(
                 "failed to update PodScheduled condition",
-                metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
+                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
             )
         }
     }

@@ -1,71 +1,96 @@
 internal import Core
+internal import DequeModule
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The scheduling cycle without its I/O: changes of objects and results of writes go in, the next step comes out.
+/// The scheduler without its I/O: changes of objects and results of writes go in, the next step comes out.
 ///
-/// A pod goes queued → assumed → bound. An assumed pod counts on its node, and is forgotten if its binding fails.
-struct SchedulerMachine: Sendable {
-    /// The result of one poll of the scheduling queue.
+/// A pod goes queued → (with the extenders) → assumed → (waiting for its volumes) → bound. An assumed pod counts on
+/// its node, and is forgotten if its binding fails.
+struct SchedulerMachine: ~Copyable {
+    /// The result of one poll of the machine.
     enum Step: Sendable {
         /// Answered by the pod's change, or by `bindingFailed`.
-        case bind(CoreV1.Pod, node: String)
-        /// The pod's claims are to have their volumes on its node before it is bound.
-        case selectNode([CoreV1.PersistentVolumeClaim])
-        /// `withdrawsNomination`: the pod counts on no node any more.
-        case report(CoreV1.Pod, message: String, withdrawsNomination: Bool)
+        case bind(ScheduledPod, node: String)
+        /// Answered by the changes of claims and volumes, or by `volumeWriteFailed`.
+        case bindVolumes(ScheduledPod, [ClaimPlan.Write])
+        /// Answered by `extendersAnswered`.
+        case consultExtenders(ScheduledPod, nodes: [CoreV1.Node])
+        /// Answered by `extendersVetted`.
+        case vetPreemption(ScheduledPod, SchedulingCycle.Diagnosis)
         /// The pod is in flight until `didPreempt` or `preemptionFailed`.
-        case preempt(CoreV1.Pod, PreemptionCandidate, outdone: [CoreV1.Pod], message: String, plugins: Set<String>)
+        case preempt(ScheduledPod, PreemptionCandidate, outdone: [CoreV1.Pod], SchedulingCycle.Diagnosis)
+        /// `withdrawsNomination`: the pod counts on no node any more.
+        case report(ScheduledPod, message: String, withdrawsNomination: Bool)
+        case reportError(ScheduledPod, message: String)
         case wait(until: Instant)
         case idle
     }
 
-    private let schedulerName: String
-    private var cluster = ClusterState()
-    private var queue = SchedulingQueue()
+    private let settings: SchedulerSettings
+    private let cluster = ClusterState()
+    private var queue: SchedulingQueue
+    private var preBindings = PreBindings()
+    /// Extenders see one pod at a time, as they do with kube-scheduler; the first is with them. Others go on meanwhile.
+    private var extenderLine: Deque<ScheduledPod> = []
+    /// Steps that inputs have led to.
+    private var due: Deque<Step> = []
     private var random: SeededGenerator
 
     /// - Parameter seed: chooses between nodes that are equally good.
-    init(schedulerName: String, seed: UInt64) {
-        self.schedulerName = schedulerName
+    init(_ settings: SchedulerSettings, seed: UInt64) {
+        self.settings = settings
+        self.queue = SchedulingQueue(backoff: settings.backoff)
         self.random = SeededGenerator(seed: seed)
     }
 
     // MARK: Changes
 
-    mutating func podChanged(from old: CoreV1.Pod?, to new: CoreV1.Pod?, now: Instant) {
-        guard let pod = new ?? old else { return }
+    /// - Parameter pod: as it is now, or as it was last if `isGone`.
+    mutating func podChanged(from old: CoreV1.Pod?, to pod: ScheduledPod, isGone: Bool, now: Instant) {
         // After a relist, a pod and its successor of the same name come as one change.
-        if let old, old.metadata.uid != pod.metadata.uid {
-            self.remove(old, now: now)
-            return self.podChanged(from: nil, to: pod, now: now)
+        let isReplaced = old.map { $0.metadata.uid != pod.uid } ?? false
+        let (node, status) = (pod.pod.spec.nodeName, pod.pod.status)
+        let hasEnded = isGone || status.phase == "Succeeded" || status.phase == "Failed"
+        if isReplaced || hasEnded { self.remove(pod.key) }
+        guard !hasEnded else { return }
+        guard node.isEmpty else { return self.place(pod, on: node) }
+        if status.nominatedNodeName != (isReplaced ? "" : old?.status.nominatedNodeName ?? "") {
+            self.cluster.nominate(pod, to: status.nominatedNodeName)
         }
-        guard new != nil, pod.status.phase != "Succeeded", pod.status.phase != "Failed" else {
-            return self.remove(pod, now: now)
-        }
-        let key = ObjectKey(pod.metadata)
-        guard pod.spec.nodeName.isEmpty else {
-            self.cluster.place(pod, on: pod.spec.nodeName, isAssumed: false)
-            self.queue.remove(key)
-            let isPlaced = old?.spec.nodeName.isEmpty ?? true
-            if isPlaced || old?.metadata.labels != pod.metadata.labels { self.queue.wake(.podPlaced, now: now) }
+        guard !pod.traits.isTerminating else { return self.remove(pod.key) }
+        guard let profile = self.profile(of: pod), !profile.obeysGates || pod.pod.spec.schedulingGates.isEmpty else {
             return
         }
-        let nominated = pod.status.nominatedNodeName
-        if nominated != old?.status.nominatedNodeName ?? "" { self.cluster.nominate(pod, to: nominated) }
-        if self.isResponsible(for: pod) {
-            // An assumed pod stays in flight there.
-            self.queue.set(pod, now: now)
-        } else if pod.metadata.deletionTimestamp != nil {
-            self.queue.remove(key)
+        // An assumed pod stays in flight there.
+        self.queue.set(pod, now: now)
+    }
+
+    private mutating func place(_ pod: ScheduledPod, on node: String) {
+        let former = self.cluster.placed(pod.key)
+        let isNew = former == nil || self.cluster.isAssumed(pod)
+        self.cluster.place(pod, on: node, isAssumed: false)
+        if isNew {
+            self.queue.remove(pod.key)
+            self.preBindings.remove(pod.key)
         }
+        if let former, former.traits != pod.traits || former.demand != pod.demand { self.wake(.podGone(former)) }
+        if isNew || former?.traits != pod.traits { self.wake(.podPlaced(pod)) }
+    }
+
+    private mutating func remove(_ key: ObjectKey) {
+        self.queue.remove(key)
+        self.preBindings.remove(key)
+        if let former = self.cluster.removePod(key) { self.wake(.podGone(former)) }
     }
 
     mutating func nodeChanged(from old: CoreV1.Node?, to new: CoreV1.Node?, now: Instant) {
         guard let new else {
-            if let old { self.cluster.removeNode(old.metadata.name) }
-            return self.queue.wake(.nodeGone, now: now)
+            guard let name = old?.metadata.name else { return }
+            self.cluster.removeNode(name)
+            for entry in self.preBindings.waiting(on: name) { self.check(entry, now: now) }
+            return self.wake(.topology)
         }
         self.cluster.set(new)
         // Heartbeats, which are most changes of nodes, help nobody.
@@ -74,106 +99,200 @@ struct SchedulerMachine: Sendable {
                 old.spec == new.spec && old.metadata.labels == new.metadata.labels
                     && old.status.allocatable == new.status.allocatable
             } ?? false
-        if !isSame { self.queue.wake(.node, now: now) }
+        if !isSame, let node = self.cluster.node(new.metadata.name) { self.wake(.node(node)) }
     }
 
-    mutating func volumesChanged(now: Instant, _ change: (inout VolumeState) -> Void) {
-        change(&self.cluster.volumes)
-        self.queue.wake(.volume, now: now)
+    /// - Parameter change: sets storage objects in the cluster.
+    mutating func storageChanged(now: Instant, _ change: @Sendable (ClusterState) -> Void) {
+        change(self.cluster)
+        let claims = self.cluster.volumes.changedClaims
+        self.cluster.volumes.changedClaims = []
+        for entry in self.preBindings.waiting(for: claims) { self.check(entry, now: now) }
+        self.wake(.storage)
+    }
+
+    /// - Parameter change: sets the labels of namespaces or the selectors of workloads in the cluster.
+    mutating func selectionChanged(_ change: @Sendable (ClusterState) -> Void) {
+        change(self.cluster)
+        self.wake(.topology)
     }
 
     mutating func budgetChanged(_ key: ObjectKey, to budget: PolicyV1.PodDisruptionBudget?) {
         self.cluster.budgets[key] = budget
     }
 
-    mutating func namespaceChanged(_ name: String, labels: [String: String]?) {
-        self.cluster.setNamespace(name, labels: labels)
+    private mutating func wake(_ event: ClusterEvent) {
+        self.queue.wake(event, namespaces: self.cluster.index.namespaces)
     }
 
-    private mutating func remove(_ pod: CoreV1.Pod, now: Instant) {
-        let key = ObjectKey(pod.metadata)
-        let tookRoom =
-            !pod.spec.nodeName.isEmpty || self.cluster.isAssumed(pod) || self.cluster.nomination(of: key) != nil
-        self.cluster.removePod(key)
-        self.queue.remove(key)
-        if tookRoom { self.queue.wake(.podGone, now: now) }
-    }
-
-    private func isResponsible(for pod: CoreV1.Pod) -> Bool {
-        let name = pod.spec.schedulerName.isEmpty ? "default-scheduler" : pod.spec.schedulerName
-        return name == self.schedulerName && pod.metadata.deletionTimestamp == nil && pod.spec.schedulingGates.isEmpty
+    private func profile(of pod: ScheduledPod) -> SchedulingProfile? {
+        self.settings.profiles[pod.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName]
     }
 
     // MARK: Decisions
 
-    /// Decides about the next pod that is due.
+    /// The next thing to do; decides about pods that are due until there is one.
     mutating func step(now: Instant) -> Step {
-        switch self.queue.next(now: now) {
-        case .wait(let until): return .wait(until: until)
-        case .idle: return .idle
-        case .pod(let key):
-            guard let pod = self.queue.pod(key) else { preconditionFailure("\(key) is next, but not in the queue") }
-            return self.decide(ScheduledPod(pod), now: now)
+        while let entry = self.preBindings.first, entry.deadline <= now {
+            self.failPreBinding(entry, reason: "context deadline exceeded", now: now)
+        }
+        while true {
+            if let step = self.due.popFirst() { return step }
+            switch self.queue.next(now: now) {
+            case .wait(let until): return .wait(until: min(until, self.preBindings.first?.deadline ?? until))
+            case .idle: return self.preBindings.first.map { .wait(until: $0.deadline) } ?? .idle
+            case .pod(let key):
+                guard let pod = self.queue.pod(key) else { preconditionFailure("\(key) is next, but not in the queue") }
+                guard self.settings.extenders.contains(where: { $0.judgesNodes && $0.isInterested(in: pod) }) else {
+                    self.decide(pod, verdict: nil, now: now)
+                    continue
+                }
+                self.extenderLine.append(pod)
+                if self.extenderLine.count == 1 { self.consultExtenders(now: now) }
+            }
         }
     }
 
-    private mutating func decide(_ scheduled: ScheduledPod, now: Instant) -> Step {
-        let (pod, key) = (scheduled.pod, scheduled.key)
-        let decision = SchedulingDecision(scheduled, self.cluster, random: &self.random)
-        switch decision.outcome {
-        case .node(let node):
-            let waiting = self.cluster.volumes.waiting(of: scheduled)
-            guard waiting.isEmpty else {
-                self.queue.unschedulable(key, plugins: [VolumeBinding.name], now: now)
-                return .selectNode(waiting.compactMap { VolumeState.selecting(node, for: $0) })
+    private func cycle(for pod: ScheduledPod) -> SchedulingCycle {
+        guard let profile = self.profile(of: pod) else { preconditionFailure("\(pod.key) is queued without a profile") }
+        return SchedulingCycle(PluginInput(pod: pod, cluster: self.cluster, profile: profile))
+    }
+
+    private mutating func decide(_ pod: ScheduledPod, verdict: ExtenderVerdict?, now: Instant) {
+        let cycle = self.cycle(for: pod)
+        switch cycle.run(with: verdict, random: &self.random) {
+        case .node(let node): self.reserve(node, for: cycle.input, now: now)
+        case .unschedulable(let diagnosis):
+            let isVetted = self.settings.extenders.contains { !$0.preemptVerb.isEmpty && $0.isInterested(in: pod) }
+            guard isVetted, case .candidates = diagnosis.preemption else {
+                return self.reject(pod, diagnosis, now: now)
             }
-            self.cluster.place(pod, on: node, isAssumed: true)
-            return .bind(pod, node: node)
-        case .unschedulable(let message, let plugins):
-            if case .candidate(let candidate)? = decision.preemption {
-                let outdone = self.cluster.outdone(by: scheduled, on: candidate.node)
-                self.cluster.nominate(pod, to: candidate.node)
-                return .preempt(pod, candidate, outdone: outdone, message: message, plugins: plugins)
-            }
-            self.queue.unschedulable(key, plugins: plugins, now: now)
-            guard case .refused(_, false)? = decision.preemption else {
-                return .report(pod, message: message, withdrawsNomination: false)
-            }
-            self.cluster.nominate(pod, to: "")
-            return .report(pod, message: message, withdrawsNomination: true)
+            self.due.append(.vetPreemption(pod, diagnosis))
         }
+    }
+
+    private mutating func reserve(_ name: String, for input: PluginInput, now: Instant) {
+        let pod = input.pod
+        var plans: [ClaimPlan] = []
+        if !pod.claims.isEmpty, input.profile.filters.contains(.volumeBinding), let node = self.cluster.node(name) {
+            plans = (try? PodVolumes(pod, self.cluster.volumes).bindings(on: node).get()) ?? []
+        }
+        let nominated = self.cluster.hasNominations ? self.cluster.nomination(of: pod.key) : nil
+        self.cluster.place(pod, on: name, isAssumed: true)
+        if nominated ?? name != name { self.wake(.podGone(pod)) }
+        guard !plans.isEmpty else { return self.due.append(.bind(pod, node: name)) }
+        let writes = plans.compactMap { $0.assume(on: name, in: &self.cluster.volumes) }
+        self.preBindings.add(.init(pod: pod, node: name, plans: plans, deadline: now + input.profile.bindTimeout))
+        self.due.append(.bindVolumes(pod, writes))
+    }
+
+    private mutating func reject(_ pod: ScheduledPod, _ diagnosis: SchedulingCycle.Diagnosis, now: Instant) {
+        if case .candidates(let all) = diagnosis.preemption, let best = PreemptionCandidate.best(of: all) {
+            let outdone = self.cluster.outdone(by: pod, on: best.node)
+            self.cluster.nominate(pod, to: best.node)
+            return self.due.append(.preempt(pod, best, outdone: outdone, diagnosis))
+        }
+        let keepsNomination = if case .refused(_, let keeps) = diagnosis.preemption { keeps } else { true }
+        if !keepsNomination, self.cluster.nomination(of: pod.key) != nil {
+            self.cluster.nominate(pod, to: "")
+            self.wake(.podGone(pod))
+        }
+        self.queue.unschedulable(pod.key, plugins: diagnosis.plugins, now: now)
+        self.due.append(.report(pod, message: diagnosis.message, withdrawsNomination: !keepsNomination))
+    }
+
+    // MARK: Extenders
+
+    /// Goes through the line up to the first pod that has nodes to ask about.
+    private mutating func consultExtenders(now: Instant) {
+        while let first = self.extenderLine.first {
+            if let pod = self.queued(first) {
+                let nodes = self.cycle(for: pod).search().compactMap { self.cluster.nodes[$0].node }
+                if !nodes.isEmpty { return self.due.append(.consultExtenders(pod, nodes: nodes)) }
+                self.decide(pod, verdict: nil, now: now)
+            }
+            self.extenderLine.removeFirst()
+        }
+    }
+
+    mutating func extendersAnswered(_ answer: Result<ExtenderVerdict, ExtenderError>, now: Instant) {
+        if let pod = self.extenderLine.popFirst().flatMap({ self.queued($0) }) {
+            switch answer {
+            case .success(let verdict): self.decide(pod, verdict: verdict, now: now)
+            case .failure(let error): self.fail(pod, message: error.description, now: now)
+            }
+        }
+        self.consultExtenders(now: now)
+    }
+
+    /// - Parameter diagnosis: with the candidates for preemption that the extenders have left.
+    mutating func extendersVetted(_ diagnosis: SchedulingCycle.Diagnosis, for pod: ScheduledPod, now: Instant) {
+        if let pod = self.queued(pod) { self.reject(pod, diagnosis, now: now) }
+    }
+
+    // MARK: Volumes
+
+    private mutating func check(_ entry: PreBindings.Entry, now: Instant) {
+        guard let node = self.cluster.node(entry.node) else {
+            return self.failPreBinding(entry, reason: "node \"\(entry.node)\" not found", now: now)
+        }
+        let progress = entry.plans.map { $0.progress(on: node, in: self.cluster.volumes) }
+        for case .failed(let reason) in progress { return self.failPreBinding(entry, reason: reason, now: now) }
+        guard !progress.contains(.pending) else { return }
+        self.preBindings.remove(entry.pod.key)
+        self.due.append(.bind(entry.pod, node: entry.node))
+    }
+
+    mutating func volumeWriteFailed(for pod: ScheduledPod, error: String, now: Instant) {
+        guard let entry = self.preBindings[pod.key], entry.pod === pod else { return }
+        for plan in entry.plans { plan.revert(in: &self.cluster.volumes) }
+        self.failPreBinding(entry, reason: error, now: now)
+        // Others may wait for the same claims, or for a volume that is free again.
+        self.storageChanged(now: now) { _ in }
+    }
+
+    private mutating func failPreBinding(_ entry: PreBindings.Entry, reason: String, now: Instant) {
+        self.preBindings.remove(entry.pod.key)
+        let message = "running PreBind plugin \"VolumeBinding\": binding volumes: \(reason)"
+        self.bindingFailed(of: entry.pod, message: message, now: now)
     }
 
     // MARK: Results of writes
 
-    /// Forgets an assumed pod; unless it is gone, it is tried again after its back-off.
-    mutating func bindingFailed(of pod: CoreV1.Pod, isGone: Bool, now: Instant) {
-        let key = ObjectKey(pod.metadata)
+    /// Forgets an assumed pod, which is tried again after its back-off.
+    /// - Parameter message: nil if the pod is gone.
+    mutating func bindingFailed(of pod: ScheduledPod, message: String?, now: Instant) {
         // The watch may have told by now that the pod is bound after all, or gone.
         guard self.cluster.isAssumed(pod) else { return }
-        self.cluster.removePod(key)
-        if isGone { self.queue.remove(key) } else { self.retry(pod, now: now) }
-        self.queue.wake(.podGone, now: now)
+        guard let message else { return self.remove(pod.key) }
+        self.cluster.removePod(pod.key)
+        self.fail(pod, message: message, now: now)
+        self.wake(.podGone(pod))
     }
 
     /// The victims are being deleted, and the pod waits for their end.
-    mutating func didPreempt(for pod: CoreV1.Pod, plugins: Set<String>, now: Instant) {
-        guard self.isQueued(pod) else { return }
-        self.queue.unschedulable(ObjectKey(pod.metadata), plugins: plugins, now: now)
+    mutating func didPreempt(for pod: ScheduledPod, plugins: Set<SchedulerPlugin>, now: Instant) {
+        if self.queued(pod) != nil { self.queue.unschedulable(pod.key, plugins: plugins, now: now) }
     }
 
-    mutating func preemptionFailed(for pod: CoreV1.Pod, now: Instant) {
+    mutating func preemptionFailed(for pod: ScheduledPod, now: Instant) {
+        guard let pod = self.queued(pod) else { return }
         self.retry(pod, now: now)
     }
 
-    /// False once the pod is bound, deleted or replaced, which may be before the result of a write for it comes.
-    private func isQueued(_ pod: CoreV1.Pod) -> Bool {
-        self.queue.pod(ObjectKey(pod.metadata))?.metadata.uid == pod.metadata.uid
+    private mutating func fail(_ pod: ScheduledPod, message: String, now: Instant) {
+        guard let pod = self.queued(pod) else { return }
+        self.retry(pod, now: now)
+        self.due.append(.reportError(pod, message: message))
     }
 
-    private mutating func retry(_ pod: CoreV1.Pod, now: Instant) {
-        guard self.isQueued(pod) else { return }
-        self.cluster.nominate(pod, to: pod.status.nominatedNodeName)
-        self.queue.failed(ObjectKey(pod.metadata), now: now)
+    private mutating func retry(_ pod: ScheduledPod, now: Instant) {
+        self.cluster.nominate(pod, to: pod.pod.status.nominatedNodeName)
+        self.queue.failed(pod.key, now: now)
+    }
+
+    /// The pod as it is now; nil once it is bound, deleted or replaced, which may be before a result for it comes.
+    private func queued(_ pod: ScheduledPod) -> ScheduledPod? {
+        self.queue.pod(pod.key).flatMap { $0.uid == pod.uid ? $0 : nil }
     }
 }

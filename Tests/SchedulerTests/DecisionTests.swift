@@ -40,21 +40,15 @@ struct DecisionTests {
     }
 
     private func cluster(_ nodes: [CoreV1.Node], _ placed: [(CoreV1.Pod, String)] = []) -> ClusterState {
-        var cluster = ClusterState()
+        let cluster = ClusterState()
         for node in nodes { cluster.set(node) }
-        for (pod, node) in placed { cluster.place(pod, on: node, isAssumed: false) }
+        for (pod, node) in placed { cluster.place(ScheduledPod(pod), on: node, isAssumed: false) }
         return cluster
     }
 
-    private func decide(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> SchedulingDecision.Outcome {
-        var random = SeededGenerator(seed: 1)
-        return SchedulingDecision(ScheduledPod(pod), cluster, random: &random).outcome
-    }
+    private func decide(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> Decision { Decision(about: pod, in: cluster) }
 
-    private func message(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> String {
-        guard case .unschedulable(let message, _) = self.decide(pod, cluster) else { return "" }
-        return message
-    }
+    private func message(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> String { self.decide(pod, cluster).message }
 
     @Test func amountsBeyondAllNumbersAreRoomOrNone() {
         let most = "9223372036854775807"
@@ -109,7 +103,7 @@ struct DecisionTests {
                 CoreV1.Container { $0.resources.requests["cpu"] = Resource.Quantity { $0.string = "3" } },
             ]
         }
-        #expect(PodDemand(pod).requests.milliCPU == 3500)
+        #expect(PodDemand(pod).requests.standard.milliCPU == 3500)
     }
 
     @Test func selectorsAndAffinityFindTheirNodes() {
@@ -189,7 +183,7 @@ struct DecisionTests {
                 ]
             }
         }
-        var cluster = self.cluster([self.node("n1"), self.node("n2", cpu: "100"), self.node("n3")])
+        let cluster = self.cluster([self.node("n1"), self.node("n2", cpu: "100"), self.node("n3")])
         var counts: [String: Int] = [:]
         for number in 0..<9 {
             let pod = spread("p\(number)")
@@ -198,21 +192,28 @@ struct DecisionTests {
                 return
             }
             counts[name, default: 0] += 1
-            cluster.place(pod, on: name, isAssumed: true)
+            cluster.place(ScheduledPod(pod), on: name, isAssumed: true)
         }
         #expect(counts == ["n1": 3, "n2": 3, "n3": 3])
     }
 
     @Test func replicasOfOneOwnerArePutApart() {
-        var cluster = self.cluster([self.node("n1"), self.node("n2"), self.node("n3")])
+        let cluster = self.cluster([self.node("n1"), self.node("n2"), self.node("n3")])
+        cluster.selectors.set(
+            MetaV1.LabelSelector { $0.matchLabels = ["app": "web"] },
+            of: .init(kind: "ReplicaSet", key: ObjectKey(namespace: "default", name: "web"))
+        )
         var counts: [String: Int] = [:]
         for number in 0..<6 {
-            let pod = self.pod("p\(number)", cpu: "100m") {
-                $0.metadata.ownerReferences = [MetaV1.OwnerReference { $0.controller = true }]
+            let pod = self.pod("p\(number)", cpu: "0") {
+                $0.spec.containers[0].resources.requests["memory"] = Resource.Quantity { $0.string = "0" }
+                $0.metadata.ownerReferences = [
+                    MetaV1.OwnerReference { ($0.kind, $0.name, $0.controller) = ("ReplicaSet", "web", true) }
+                ]
             }
             guard case .node(let name) = self.decide(pod, cluster) else { return }
             counts[name, default: 0] += 1
-            cluster.place(pod, on: name, isAssumed: true)
+            cluster.place(ScheduledPod(pod), on: name, isAssumed: true)
         }
         #expect(counts == ["n1": 2, "n2": 2, "n3": 2])
     }
@@ -233,7 +234,7 @@ struct DecisionTests {
             ]
         }
         let preemption = "preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling."
-        var cluster = self.cluster([self.node("n1")])
+        let cluster = self.cluster([self.node("n1")])
         #expect(
             self.message(pod, cluster)
                 == "0/1 nodes are available: persistentvolumeclaim \"data\" not found. \(preemption)"
@@ -248,6 +249,7 @@ struct DecisionTests {
         claim.status.phase = "Bound"
         claim.spec.volumeName = "pv"
         cluster.volumes.set(claim, key)
+        cluster.volumes.set(CoreV1.PersistentVolume(), named: "pv")
         #expect(self.decide(pod, cluster) == .node("n1"))
     }
 }

@@ -39,28 +39,29 @@ struct PreemptionTests {
     }
 
     private func cluster(_ placed: [String: [CoreV1.Pod]]) -> ClusterState {
-        var cluster = ClusterState()
+        let cluster = ClusterState()
         for (name, pods) in placed {
             cluster.set(self.node(name))
-            for pod in pods { cluster.place(pod, on: name, isAssumed: false) }
+            for pod in pods { cluster.place(ScheduledPod(pod), on: name, isAssumed: false) }
         }
         return cluster
     }
 
-    private func decide(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> SchedulingDecision {
+    private func decide(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> Decision { Decision(about: pod, in: cluster) }
+
+    private func preemption(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> Preemption.Outcome? {
         var random = SeededGenerator(seed: 1)
-        return SchedulingDecision(ScheduledPod(pod), cluster, random: &random)
+        guard case .unschedulable(let diagnosis) = cluster.cycle(for: pod).run(random: &random) else { return nil }
+        return diagnosis.preemption
     }
 
     private func victims(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> [String] {
-        guard case .candidate(let candidate)? = self.decide(pod, cluster).preemption else { return [] }
-        return candidate.victims.map { "\(candidate.node)/\($0.key.name)" }
+        guard case .candidates(let all) = self.preemption(pod, cluster), let best = PreemptionCandidate.best(of: all)
+        else { return [] }
+        return best.victims.map { "\(best.node)/\($0.key.name)" }
     }
 
-    private func message(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> String {
-        guard case .unschedulable(let message, _) = self.decide(pod, cluster).outcome else { return "" }
-        return message
-    }
+    private func message(_ pod: CoreV1.Pod, _ cluster: ClusterState) -> String { self.decide(pod, cluster).message }
 
     @Test func asFewAsPossibleHaveToGoAndTheLeastImportantFirst() {
         let cluster = self.cluster([
@@ -76,7 +77,7 @@ struct PreemptionTests {
     }
 
     @Test func podsThatABudgetKeepsStayIfOthersCanGo() {
-        var cluster = self.cluster(["n1": [self.pod("kept", cpu: "2"), self.pod("free", priority: 5, cpu: "2")]])
+        let cluster = self.cluster(["n1": [self.pod("kept", cpu: "2"), self.pod("free", priority: 5, cpu: "2")]])
         let new = self.pod("new", priority: 100, cpu: "2")
         #expect(self.victims(new, cluster) == ["n1/kept"])
         var budget = PolicyV1.PodDisruptionBudget {
@@ -133,11 +134,10 @@ struct PreemptionTests {
                 }
             ]
         }
-        var cluster = self.cluster(["n1": [ending], "n2": [self.pod("b", cpu: "4")]])
+        let cluster = self.cluster(["n1": [ending], "n2": [self.pod("b", cpu: "4")]])
         let new = self.pod("new", priority: 100)
-        cluster.nominate(new, to: "n1")
-        let decision = self.decide(new, cluster)
-        guard case .refused(let reason, true)? = decision.preemption else {
+        cluster.nominate(ScheduledPod(new), to: "n1")
+        guard case .refused(let reason, true)? = self.preemption(new, cluster) else {
             Issue.record("must wait for its node")
             return
         }
@@ -145,16 +145,16 @@ struct PreemptionTests {
     }
 
     @Test func roomThatIsMadeForAPodIsKeptForIt() {
-        var cluster = self.cluster(["n1": [], "n2": [self.pod("a", cpu: "3")]])
+        let cluster = self.cluster(["n1": [], "n2": [self.pod("a", cpu: "3")]])
         let new = self.pod("new", priority: 100, cpu: "4")
-        cluster.nominate(new, to: "n1")
-        #expect(self.decide(self.pod("lesser", cpu: "1"), cluster).outcome == .node("n2"))
-        #expect(self.decide(self.pod("greater", priority: 200, cpu: "4"), cluster).outcome == .node("n1"))
-        #expect(self.decide(new, cluster).outcome == .node("n1"))
+        cluster.nominate(ScheduledPod(new), to: "n1")
+        #expect(self.decide(self.pod("lesser", cpu: "1"), cluster) == .node("n2"))
+        #expect(self.decide(self.pod("greater", priority: 200, cpu: "4"), cluster) == .node("n1"))
+        #expect(self.decide(new, cluster) == .node("n1"))
         let greater = ScheduledPod(self.pod("greater", priority: 200))
         #expect(cluster.outdone(by: greater, on: "n1").map(\.metadata.name) == ["new"])
         // It has a node now, and waits for none.
-        cluster.place(new, on: "n2", isAssumed: true)
+        cluster.place(ScheduledPod(new), on: "n2", isAssumed: true)
         #expect(cluster.nomination(of: ObjectKey(new.metadata)) == nil)
     }
 }

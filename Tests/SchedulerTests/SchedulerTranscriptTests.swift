@@ -17,18 +17,25 @@ struct SchedulerTranscriptTests {
 /// Plays API server and informers to a `SchedulerMachine`.
 ///
 /// A kind's name creates or patches an object; nodes have 4 CPUs, pods request `cpu`. `schedule` takes all steps that
-/// are due. Their bindings and preemptions stay under way until `accept POD` or `reject POD`.
-private struct SchedulerDriver {
-    private var machine = SchedulerMachine(schedulerName: "default-scheduler", seed: 1)
+/// are due. Their writes and calls stay under way until `accept POD [NODES]` or `reject POD`. `configure` starts anew
+/// with these fields of a KubeSchedulerConfiguration.
+private struct SchedulerDriver: ~Copyable {
+    private var machine = SchedulerMachine(SchedulerSettings(), seed: 1)
     private var now = Instant(nanosecondsSinceEpoch: 0)
     private var nodes: [String: CoreV1.Node] = [:]
     private var pods: [String: CoreV1.Pod] = [:]
     private var claims: [String: CoreV1.PersistentVolumeClaim] = [:]
+    private var volumes: [String: CoreV1.PersistentVolume] = [:]
     /// By the pod's name, oldest first.
     private var writes: [String: [SchedulerMachine.Step]] = [:]
 
     mutating func execute(_ command: Transcript.Command) throws -> [String] {
         if command.name == "schedule" { return self.schedule() }
+        if command.name == "configure" {
+            let settings = try SchedulerSettings(fields: command.options.map { "\($0): \($1)" }.joined(separator: "\n"))
+            self.machine = SchedulerMachine(settings, seed: 1)
+            return []
+        }
         let name: String = try command.word(0)
         switch command.name {
         case "wait": self.now = self.now + (try command.duration(0))
@@ -43,12 +50,12 @@ private struct SchedulerDriver {
         case "claim":
             self.set(try command.patching(self.claims[name] ?? .init { $0.metadata.name = name }))
         case "volume":
-            let volume = try command.patching(CoreV1.PersistentVolume { $0.metadata.name = name })
-            self.machine.volumesChanged(now: self.now) { $0.set(volume, named: name) }
+            self.set(try command.patching(self.volumes[name] ?? .init { $0.metadata.name = name }))
         case "class":
             let storageClass = try command.patching(StorageV1.StorageClass())
-            self.machine.volumesChanged(now: self.now) { $0.set(storageClass, named: name) }
-        case "accept", "reject": try self.finishWrite(for: name, isAccepted: command.name == "accept")
+            self.machine.storageChanged(now: self.now) { $0.volumes.classes[name] = storageClass }
+        case "accept", "reject":
+            try self.finishWrite(for: name, isAccepted: command.name == "accept", nodes: Array(command.words[1...]))
         default: throw Transcript.Failure("unknown command")
         }
         return []
@@ -61,39 +68,68 @@ private struct SchedulerDriver {
             switch step {
             case .idle: return lines.isEmpty ? ["idle"] : lines
             case .wait(let until): return lines + ["next attempt in \(DurationText.rounded(until - self.now))"]
-            case .bind(let pod, let node):
-                lines.append("bind \(pod.metadata.name) to \(node)")
-                self.writes[pod.metadata.name, default: []].append(step)
-            case .selectNode(let claims):
-                for claim in claims {
-                    let node = claim.metadata.annotations[VolumeAnnotation.selectedNode] ?? ""
-                    lines.append("select \(node) for claim \(claim.metadata.name)")
-                    self.set(claim)
-                }
             case .report(let pod, let message, let withdrawsNomination):
-                let text = "\(pod.metadata.name): \(message)".replacing(" preemption: ", with: "\n  preemption: ")
+                let text = "\(pod.key.name): \(message)".replacing(" preemption: ", with: "\n  preemption: ")
                 lines += text.split(separator: "\n").map(String.init)
-                if withdrawsNomination { self.update(pod) { $0.status.nominatedNodeName = "" } }
-            case .preempt(let pod, let candidate, let outdone, _, _):
-                let victims = candidate.victims.map(\.key.name).joined(separator: ", ")
-                lines.append("preempt \(victims) on \(candidate.node) for \(pod.metadata.name)")
-                lines += outdone.map { "  \($0.metadata.name) loses its nomination" }
-                self.writes[pod.metadata.name, default: []].append(step)
+                if withdrawsNomination { self.update(pod.pod) { $0.status.nominatedNodeName = "" } }
+            case .reportError(let pod, let message): lines.append("\(pod.key.name): error: \(message)")
+            case .bind(let pod, _), .bindVolumes(let pod, _), .consultExtenders(let pod, _), .vetPreemption(let pod, _),
+                .preempt(let pod, _, _, _):
+                lines += Self.lines(of: step, for: pod.key.name)
+                self.writes[pod.key.name, default: []].append(step)
             }
         }
     }
 
-    private mutating func finishWrite(for name: String, isAccepted: Bool) throws {
+    private static func lines(of step: SchedulerMachine.Step, for pod: String) -> [String] {
+        switch step {
+        case .bind(_, let node): return ["bind \(pod) to \(node)"]
+        case .bindVolumes(_, let writes):
+            return writes.map { write in
+                switch write {
+                case .claim(let claim):
+                    "select \(claim.metadata.annotations[VolumeAnnotation.selectedNode] ?? "") for claim \(claim.metadata.name)"
+                case .volume(let volume):
+                    "reserve \(volume.metadata.name) for claim \(volume.spec.claimRef?.name ?? "")"
+                }
+            }
+        case .consultExtenders(_, let nodes):
+            return ["ask extenders about \(pod) on \(nodes.map(\.metadata.name).sorted().joined(separator: ", "))"]
+        case .preempt(_, let candidate, let outdone, _):
+            let victims = candidate.victims.map(\.key.name).joined(separator: ", ")
+            return ["preempt \(victims) on \(candidate.node) for \(pod)"]
+                + outdone.map { "  \($0.metadata.name) loses its nomination" }
+        default: return ["ask extenders about preemption for \(pod)"]
+        }
+    }
+
+    /// - Parameter nodes: those that extenders accept.
+    private mutating func finishWrite(for name: String, isAccepted: Bool, nodes: [String]) throws {
         switch (self.writes[name]?.first, isAccepted) {
-        case (.bind(let pod, let node), true): self.update(pod) { $0.spec.nodeName = node }
+        case (.bind(let pod, let node), true): self.update(pod.pod) { $0.spec.nodeName = node }
         case (.bind(let pod, _), false):
-            self.machine.bindingFailed(of: pod, isGone: self.pods[name] == nil, now: self.now)
-        case (.preempt(let pod, let candidate, let outdone, _, let plugins), true):
+            self.machine.bindingFailed(of: pod, message: self.pods[name] == nil ? nil : "refused", now: self.now)
+        case (.bindVolumes(_, let writes), true):
+            for case .claim(let claim) in writes { self.set(claim) }
+            for case .volume(let volume) in writes { self.set(volume) }
+        case (.bindVolumes(let pod, _), false):
+            self.machine.volumeWriteFailed(for: pod, error: "refused", now: self.now)
+        case (.consultExtenders(_, let asked), true):
+            let rejections = asked.map { ($0.metadata.name, Rejection("not here", isFinal: false)) }
+            let verdict = ExtenderVerdict(feasible: nodes, rejections: Dictionary(uniqueKeysWithValues: rejections))
+            self.machine.extendersAnswered(.success(verdict), now: self.now)
+        case (.consultExtenders, false):
+            self.machine.extendersAnswered(.failure(ExtenderError(description: "timed out")), now: self.now)
+        case (.vetPreemption(let pod, var diagnosis), true):
+            guard case .candidates(let all) = diagnosis.preemption else { throw Transcript.Failure("no candidates") }
+            diagnosis.preemption = .candidates(all.filter { nodes.contains($0.node) })
+            self.machine.extendersVetted(diagnosis, for: pod, now: self.now)
+        case (.preempt(let pod, let candidate, let outdone, let diagnosis), true):
             for victim in candidate.victims { try self.preempt(victim.pod) }
             for other in outdone { self.update(other) { $0.status.nominatedNodeName = "" } }
-            self.machine.didPreempt(for: pod, plugins: plugins, now: self.now)
-            self.update(pod) { $0.status.nominatedNodeName = candidate.node }
-        case (.preempt(let pod, _, _, _, _), false): self.machine.preemptionFailed(for: pod, now: self.now)
+            self.update(pod.pod) { $0.status.nominatedNodeName = candidate.node }
+            self.machine.didPreempt(for: pod, plugins: diagnosis.plugins, now: self.now)
+        case (.preempt(let pod, _, _, _), false): self.machine.preemptionFailed(for: pod, now: self.now)
         default: throw Transcript.Failure("no write is under way")
         }
         self.writes[name]?.removeFirst()
@@ -113,7 +149,8 @@ private struct SchedulerDriver {
     }
 
     private mutating func setPod(_ name: String, to pod: CoreV1.Pod?) {
-        self.machine.podChanged(from: self.pods[name], to: pod, now: self.now)
+        guard let last = pod ?? self.pods[name] else { return }
+        self.machine.podChanged(from: self.pods[name], to: ScheduledPod(last), isGone: pod == nil, now: self.now)
         self.pods[name] = pod
     }
 
@@ -123,8 +160,13 @@ private struct SchedulerDriver {
     }
 
     private mutating func set(_ claim: CoreV1.PersistentVolumeClaim) {
-        self.machine.volumesChanged(now: self.now) { $0.set(claim, ObjectKey(claim.metadata)) }
+        self.machine.storageChanged(now: self.now) { $0.volumes.set(claim, ObjectKey(claim.metadata)) }
         self.claims[claim.metadata.name] = claim
+    }
+
+    private mutating func set(_ volume: CoreV1.PersistentVolume) {
+        self.machine.storageChanged(now: self.now) { $0.volumes.set(volume, named: volume.metadata.name) }
+        self.volumes[volume.metadata.name] = volume
     }
 
     private static func node(_ name: String) -> CoreV1.Node {

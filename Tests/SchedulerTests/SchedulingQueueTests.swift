@@ -9,12 +9,17 @@ import Wire
 struct SchedulingQueueTests {
     private let start = Instant(nanosecondsSinceEpoch: 1_000_000_000_000)
 
-    private func pod(_ name: String, priority: Int32? = nil) -> CoreV1.Pod {
-        CoreV1.Pod {
-            $0.metadata.name = name
-            $0.metadata.uid = "uid-\(name)"
-            $0.spec.priority = priority
-        }
+    private func pod(_ name: String, priority: Int32? = nil, _ build: (inout CoreV1.Pod) -> Void = { _ in })
+        -> ScheduledPod
+    {
+        ScheduledPod(
+            CoreV1.Pod {
+                $0.metadata.name = name
+                $0.metadata.uid = "uid-\(name)"
+                $0.spec.priority = priority
+                build(&$0)
+            }
+        )
     }
 
     private func key(_ name: String) -> ObjectKey { ObjectKey(name: name) }
@@ -37,11 +42,11 @@ struct SchedulingQueueTests {
         var queue = SchedulingQueue()
         queue.set(self.pod("a"), now: self.start)
         _ = queue.next(now: self.start)
-        queue.unschedulable(self.key("a"), plugins: [ResourceFit.name], now: self.start)
+        queue.unschedulable(self.key("a"), plugins: [.nodeResourcesFit], now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(300)))
-        queue.wake(.podPlaced, now: self.start)
+        queue.wake(.podPlaced(self.pod("b")))
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(300)))
-        queue.wake(.podGone, now: self.start)
+        queue.wake(.podGone(self.pod("b")))
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
         #expect(queue.next(now: self.start + .seconds(1)) == .pod(self.key("a")))
     }
@@ -50,8 +55,8 @@ struct SchedulingQueueTests {
         var queue = SchedulingQueue()
         queue.set(self.pod("a"), now: self.start)
         _ = queue.next(now: self.start)
-        queue.wake(.node, now: self.start)
-        queue.unschedulable(self.key("a"), plugins: [TaintFilter.name], now: self.start)
+        queue.wake(.node(NodeState(name: "n1", slot: 0)))
+        queue.unschedulable(self.key("a"), plugins: [.taintToleration], now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
     }
 
@@ -69,13 +74,10 @@ struct SchedulingQueueTests {
 
     @Test func aPodThatLosesItsNodeToAnotherIsTriedAgain() {
         var queue = SchedulingQueue()
-        var pod = self.pod("a")
-        pod.status.nominatedNodeName = "n1"
-        queue.set(pod, now: self.start)
+        queue.set(self.pod("a") { $0.status.nominatedNodeName = "n1" }, now: self.start)
         _ = queue.next(now: self.start)
-        queue.unschedulable(self.key("a"), plugins: [ResourceFit.name], now: self.start)
-        pod.status.nominatedNodeName = ""
-        queue.set(pod, now: self.start)
+        queue.unschedulable(self.key("a"), plugins: [.nodeResourcesFit], now: self.start)
+        queue.set(self.pod("a"), now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
     }
 
@@ -83,13 +85,10 @@ struct SchedulingQueueTests {
         var queue = SchedulingQueue()
         queue.set(self.pod("a"), now: self.start)
         _ = queue.next(now: self.start)
-        queue.unschedulable(self.key("a"), plugins: [NodeAffinityFilter.name], now: self.start)
-        var changed = self.pod("a")
-        changed.status.phase = "Pending"
-        queue.set(changed, now: self.start)
+        queue.unschedulable(self.key("a"), plugins: [.nodeAffinity], now: self.start)
+        queue.set(self.pod("a") { $0.status.phase = "Pending" }, now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(300)))
-        changed.metadata.labels = ["new": "label"]
-        queue.set(changed, now: self.start)
+        queue.set(self.pod("a") { $0.metadata.labels = ["new": "label"] }, now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
     }
 }

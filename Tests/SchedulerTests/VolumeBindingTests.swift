@@ -1,4 +1,3 @@
-import Core
 import KubernetesAPI
 import KubernetesClient
 import Testing
@@ -26,7 +25,7 @@ struct VolumeBindingTests {
     )
 
     private static func cluster() -> ClusterState {
-        var cluster = ClusterState()
+        let cluster = ClusterState()
         for name in ["n1", "n2", "n3"] {
             cluster.set(
                 CoreV1.Node {
@@ -76,13 +75,10 @@ struct VolumeBindingTests {
         $0.spec.storageClassName = "local"
     }
 
-    private func decide(_ cluster: ClusterState) -> SchedulingDecision.Outcome {
-        var random = SeededGenerator(seed: 1)
-        return SchedulingDecision(Self.pod, cluster, random: &random).outcome
-    }
+    private func decide(_ cluster: ClusterState) -> Decision { Decision(about: Self.pod.pod, in: cluster) }
 
     @Test func podFollowsItsVolume() {
-        var cluster = Self.cluster()
+        let cluster = Self.cluster()
         var claim = Self.claim
         claim.status.phase = "Bound"
         claim.spec.volumeName = "v"
@@ -96,15 +92,15 @@ struct VolumeBindingTests {
             self.decide(cluster)
                 == .unschedulable(
                     message: "0/2 nodes are available: \(conflict). preemption: \(preemption)",
-                    plugins: ["VolumeBinding"]
+                    plugins: [.volumeBinding]
                 )
         )
     }
 
     @Test func claimThatWaitsSendsItsPodToWhereAVolumeIs() {
-        var cluster = Self.cluster()
+        let cluster = Self.cluster()
         cluster.volumes.set(Self.claim, Self.key)
-        cluster.volumes.set(Self.storageClass(provisioner: "kubernetes.io/no-provisioner"), named: "local")
+        cluster.volumes.classes["local"] = Self.storageClass(provisioner: "kubernetes.io/no-provisioner")
         guard case .unschedulable(let message, _) = self.decide(cluster) else {
             Issue.record("there is no volume yet")
             return
@@ -115,17 +111,16 @@ struct VolumeBindingTests {
     }
 
     @Test func provisionerMakesVolumesAnywhereButStaysWithTheNodeChosen() {
-        var cluster = Self.cluster()
-        cluster.volumes.set(Self.storageClass(provisioner: "csi.example.com"), named: "local")
+        let cluster = Self.cluster()
+        cluster.volumes.classes["local"] = Self.storageClass(provisioner: "csi.example.com")
         cluster.volumes.set(Self.claim, Self.key)
         guard case .node(let chosen) = self.decide(cluster) else {
             Issue.record("any node will do")
             return
         }
         for name in ["n1", "n2", "n3"] where name != chosen {
-            cluster.volumes.set(VolumeState.selecting(name, for: Self.claim), Self.key)
+            _ = ClaimPlan(claim: Self.claim, volume: nil).assume(on: name, in: &cluster.volumes)
             #expect(self.decide(cluster) == .node(name))
         }
-        #expect(VolumeState.selecting("n1", for: VolumeState.selecting("n1", for: Self.claim) ?? Self.claim) == nil)
     }
 }

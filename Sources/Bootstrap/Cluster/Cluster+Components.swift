@@ -98,6 +98,7 @@ extension Cluster {
             seed: .random(in: 0...UInt64.max),
             logger: self.logger.of("scheduler")
         )
+        configuration.settings = try SchedulerSettings(self.options)
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
     }

@@ -26,6 +26,7 @@ extension ClusterOptions {
             "--service-cidr": self.serviceRange.description,
             "--cluster-domain": self.domain,
             "--seccomp-default": "\(self.seccompDefault)",
+            "--scheduler-config": self.schedulerConfigPath,
             "--pod-max-pids": "\(self.podProcessesMax)",
             "--certificate-validity-seconds": "\(self.certificateValidity.components.seconds)",
             "--terminated-pod-gc-threshold": "\(self.terminatedPodThreshold)",

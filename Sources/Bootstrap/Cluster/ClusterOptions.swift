@@ -43,6 +43,8 @@ package struct ClusterOptions: Hashable, Sendable {
     /// Terminated pods that may stay until somebody deletes them; 0 for any number. One node keeps the containers of
     /// all, so that it is less than Kubernetes' 12,500.
     package var terminatedPodThreshold = 1000
+    /// The scheduler's KubeSchedulerConfiguration file; empty for the defaults.
+    package var schedulerConfigPath = ""
     /// True if the store is to recover from a corrupt log by discarding everything after the damage.
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.

@@ -60,6 +60,9 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
+    @Option(help: "KubeSchedulerConfiguration file, with the scheduler's profiles and extenders; an absolute path.")
+    var schedulerConfig = ""
+
     @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 1000
 
@@ -129,6 +132,10 @@ struct ClusterFlags: ParsableArguments {
         }
         options.seccompDefault = self.seccompDefault
         options.podProcessesMax = self.podMaxPids
+        guard self.schedulerConfig.first ?? "/" == "/" else {
+            throw BootstrapError(.badOption, "--scheduler-config \(self.schedulerConfig) is not an absolute path")
+        }
+        options.schedulerConfigPath = self.schedulerConfig
         guard self.terminatedPodGcThreshold >= 0 else {
             let text = "--terminated-pod-gc-threshold \(self.terminatedPodGcThreshold) is below 0"
             throw BootstrapError(.badOption, text)

@@ -4,6 +4,7 @@ internal import KubernetesAPI
 internal import Linux
 internal import Proxy
 internal import Runtime
+internal import Scheduler
 internal import Transport
 
 /// Looks, before anything starts, at all that a cluster needs of its machine, and names what is missing.
@@ -49,7 +50,9 @@ struct Preflight {
         guard lines.isEmpty else {
             throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
         }
-        if !self.options.isWorker { try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable() }
+        guard !self.options.isWorker else { return }
+        try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
+        _ = try SchedulerSettings(self.options)
     }
 
     /// The checks of a machine that is about to become a node of several; a later start does without them.

@@ -1,13 +1,13 @@
 /// The parts of a server's URL: `https://[::1]:6443/prefix`.
-struct ServerURL: Hashable, Sendable {
-    var isSecure: Bool
-    var host: String
-    var port: Int
+package struct ServerURL: Hashable, Sendable {
+    package var isSecure: Bool
+    package var host: String
+    package var port: Int
     /// Empty, or beginning with a slash and not ending with one.
-    var path: String
+    package var path: String
 
     /// Reads a URL; like kubectl, takes a bare `host:port` for plaintext.
-    init(_ text: String) throws(ClientError) {
+    package init(_ text: String) throws(ClientError) {
         var rest = Substring(text)
         var isSecure = false
         if let mark = text.firstRange(of: "://") {

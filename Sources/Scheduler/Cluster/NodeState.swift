@@ -1,50 +1,80 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Wire
 
-/// A node with the pods that are on it, or soon will be.
-struct NodeState: Sendable {
+/// A node's place in the arrays of `ClusterState`, which it keeps as long as it or a pod on it is there.
+typealias NodeSlot = Int
+
+/// The numbers of a node that every decision reads.
+struct NodeResources {
+    var allocatable = StandardAmounts()
+    var requested = StandardAmounts()
+    var scoredRequests = StandardAmounts()
+}
+
+/// A node with the pods that are on it, or soon will be. Only `ClusterState` changes it.
+final class NodeState {
+    let name: String
+    let slot: NodeSlot
     /// Nil while only pods are known that name the node.
     private(set) var node: CoreV1.Node?
-    let name: String
     private(set) var labels: [String: String] = [:]
     private(set) var taints: [CoreV1.Taint] = []
-    private(set) var allocatable = ResourceAmounts()
-    private(set) var podsMax: Int64 = 0
-    private(set) var pods: [ObjectKey: ScheduledPod] = [:]
-    private(set) var requested = ResourceAmounts()
-    private(set) var scoredRequests = ResourceAmounts()
+    private(set) var isUnschedulable = false
+    var residents: [Resident] = []
+    /// Pods without a node for which room is being made here.
+    var nominated: [Resident] = []
+    var extendedAllocatable: [String: Int64] = [:]
+    private(set) var extendedRequested: [String: Int64] = [:]
+    private(set) var hostPorts = Multiset<PodDemand.HostPort>()
+    private(set) var disks = Multiset<PodDemand.Disk>()
+    private(set) var claims = Multiset<ObjectKey>()
 
-    init(name: String) {
+    init(name: String, slot: NodeSlot) {
         self.name = name
+        self.slot = slot
     }
 
-    mutating func set(_ node: CoreV1.Node?) {
+    /// - Returns: true if the node's existence, labels, taints or cordon have changed.
+    func set(_ node: CoreV1.Node?) -> Bool {
+        let before = (self.node == nil, self.labels, self.taints, self.isUnschedulable)
         self.node = node
         self.labels = node?.metadata.labels ?? [:]
         self.taints = node?.spec.taints ?? []
-        let status = node?.status
-        let amounts = status?.allocatable ?? [:]
-        self.allocatable = ResourceAmounts(amounts)
-        self.podsMax = amounts["pods"]?.amount.value ?? 0
+        self.isUnschedulable = node?.spec.unschedulable ?? false
+        return before != (node == nil, self.labels, self.taints, self.isUnschedulable)
     }
 
-    mutating func add(_ pod: ScheduledPod) {
-        precondition(self.pods[pod.key] == nil, "\(pod.key) is on \(self.name) already")
-        self.pods[pod.key] = pod
-        self.requested = self.requested + pod.demand.requests
-        self.scoredRequests = self.scoredRequests + pod.demand.scoredRequests
+    /// Counts what a pod takes beside `NodeResources`: once more, or with -1 once less.
+    func count(_ pod: ScheduledPod, times: Int) {
+        for (name, amount) in pod.demand.requests.extended {
+            let sum = (self.extendedRequested[name] ?? 0) &+ amount &* Int64(times)
+            self.extendedRequested[name] = sum == 0 ? nil : sum
+        }
+        for port in pod.demand.hostPorts { self.hostPorts.add(port, times: times) }
+        for disk in pod.demand.disks { self.disks.add(disk, times: times) }
+        for claim in pod.claims { self.claims.add(claim.key, times: times) }
     }
+}
 
-    mutating func remove(_ key: ObjectKey) {
-        guard let pod = self.pods.removeValue(forKey: key) else {
-            preconditionFailure("\(key) is not on \(self.name)")
-        }
-        guard !self.requested.isSaturated, !self.scoredRequests.isSaturated else {
-            self.requested = self.pods.values.reduce(ResourceAmounts()) { $0 + $1.demand.requests }
-            self.scoredRequests = self.pods.values.reduce(ResourceAmounts()) { $0 + $1.demand.scoredRequests }
-            return
-        }
-        self.requested = self.requested - pod.demand.requests
-        self.scoredRequests = self.scoredRequests - pod.demand.scoredRequests
+/// A pod on a node, or nominated to it.
+struct Resident {
+    let pod: ScheduledPod
+    let group: PodGroup
+}
+
+/// A set that counts how often each element was added.
+struct Multiset<Element: Hashable> {
+    private(set) var counts: [Element: Int] = [:]
+
+    var elements: some Collection<Element> { self.counts.keys }
+
+    func contains(_ element: Element) -> Bool { self.counts[element] != nil }
+
+    /// Takes the element out if `times` is negative.
+    mutating func add(_ element: Element, times: Int) {
+        let count = (self.counts[element] ?? 0) + times
+        precondition(count >= 0, "\(element) is taken out \(-count) times more often than it was added")
+        self.counts[element] = count == 0 ? nil : count
     }
 }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// A pod's resource requests on its node.
+/// The things that a pod takes on its node: resources, host ports and disks.
 struct PodDemand: Hashable, Sendable {
     /// A port of the host.
     struct HostPort: Hashable, Sendable {
@@ -18,51 +18,92 @@ struct PodDemand: Hashable, Sendable {
         private var isAny: Bool { self.address == "0.0.0.0" }
     }
 
+    /// A network disk that the pod names itself, and that pods of one node share only to read.
+    struct Disk: Hashable, Sendable {
+        var identity: [String]
+        var isReadOnly: Bool
+
+        func conflicts(with other: Disk) -> Bool {
+            self.identity == other.identity && !(self.isReadOnly && other.isReadOnly)
+        }
+    }
+
     /// The default requests used in scoring for a container without any: it still uses resources.
     private static let assumedMilliCPU: Int64 = 100
     private static let assumedMemoryBytes: Int64 = 200 * 1024 * 1024
 
-    var requests: ResourceAmounts
+    let requests: ResourceAmounts
     /// The requests as they count when nodes are compared.
-    var scoredRequests: ResourceAmounts
-    var hostPorts: [HostPort]
+    let scoredRequests: StandardAmounts
+    let hostPorts: [HostPort]
+    let disks: [Disk]
 
     init(_ pod: CoreV1.Pod) {
-        self.requests = Self.requests(of: pod) { ResourceAmounts($0.resources.requests) }
-        self.scoredRequests = Self.requests(of: pod) { container in
-            let requests = container.resources.requests
-            var amounts = ResourceAmounts(requests)
-            if requests["cpu"] == nil { amounts.milliCPU = Self.assumedMilliCPU }
-            if requests["memory"] == nil { amounts.memoryBytes = Self.assumedMemoryBytes }
-            return amounts
+        let spec = pod.spec
+        let containers = spec.containers
+        // While a container is being resized, its node has to hold the old size and the new.
+        let statuses = pod.status.containerStatuses
+        let running = containers.map { container in
+            Requests(container, applied: statuses.first { $0.name == container.name }?.resources)
         }
-        self.hostPorts = pod.spec.containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
+        let initial = spec.initContainers.map { Requests($0, applied: nil) }
+        let overhead = ResourceAmounts(spec.overhead)
+        var requests = Self.sum(of: \.plain, initial: initial, running: running) + overhead
+        requests.standard.pods = 1
+        self.requests = requests
+        self.scoredRequests = (Self.sum(of: \.scored, initial: initial, running: running) + overhead).standard
+        self.hostPorts = containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
                 protocol: port.protocol.isEmpty ? "TCP" : port.protocol,
                 port: port.hostPort
             )
         }
+        self.disks = spec.volumes.flatMap { Self.disks(of: $0.volumeSource) }
+    }
+
+    /// The requests of one container.
+    private struct Requests {
+        var plain: ResourceAmounts
+        var scored: ResourceAmounts
+        var isSidecar: Bool
+
+        init(_ container: CoreV1.Container, applied: CoreV1.ResourceRequirements?) {
+            let list = container.resources.requests
+            self.plain = ResourceAmounts(list)
+            if let applied { self.plain = self.plain.atLeast(ResourceAmounts(applied.requests)) }
+            self.scored = self.plain
+            if list["cpu"] == nil { self.scored.standard.milliCPU = PodDemand.assumedMilliCPU }
+            if list["memory"] == nil { self.scored.standard.memoryBytes = PodDemand.assumedMemoryBytes }
+            self.isSidecar = container.restartPolicy == "Always"
+        }
     }
 
     /// Containers run side by side, init containers one after the other before them; those that keep running
     /// (sidecars) count beside all that come after.
-    private static func requests(
-        of pod: CoreV1.Pod,
-        _ amounts: (CoreV1.Container) -> ResourceAmounts
+    private static func sum(
+        of amounts: (Requests) -> ResourceAmounts,
+        initial: [Requests],
+        running: [Requests]
     ) -> ResourceAmounts {
         var sidecars = ResourceAmounts()
         var starting = ResourceAmounts()
-        for container in pod.spec.initContainers {
-            let own = amounts(container)
-            if container.restartPolicy == "Always" {
-                sidecars = sidecars + own
-                starting = .max(starting, sidecars)
-            } else {
-                starting = .max(starting, sidecars + own)
-            }
+        for container in initial {
+            starting = starting.atLeast(sidecars + amounts(container))
+            if container.isSidecar { sidecars = sidecars + amounts(container) }
         }
-        let running = pod.spec.containers.reduce(sidecars) { $0 + amounts($1) }
-        return .max(running, starting) + ResourceAmounts(pod.spec.overhead)
+        return running.reduce(sidecars) { $0 + amounts($1) }.atLeast(starting)
+    }
+
+    private static func disks(of source: CoreV1.VolumeSource) -> [Disk] {
+        if let disk = source.iscsi { return [Disk(identity: ["iscsi", disk.iqn], isReadOnly: disk.readOnly)] }
+        if let disk = source.gcePersistentDisk {
+            return [Disk(identity: ["gce", disk.pdName], isReadOnly: disk.readOnly)]
+        }
+        if let disk = source.awsElasticBlockStore {
+            return [Disk(identity: ["aws", disk.volumeID], isReadOnly: false)]
+        }
+        guard let disk = source.rbd else { return [] }
+        return disk.monitors.map { Disk(identity: ["rbd", $0, disk.pool, disk.image], isReadOnly: disk.readOnly) }
     }
 }

@@ -1,66 +1,74 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Amounts of what pods use and nodes have.
-struct ResourceAmounts: Hashable, Sendable {
+/// Amounts of the resources that every node has. It holds no references, so that a pass over all nodes only reads.
+///
+/// Single amounts are cut off at 2⁵², and sums wrap: subtracting what was added always gives back what was there.
+struct StandardAmounts: Hashable, Sendable {
     var milliCPU: Int64 = 0
     var memoryBytes: Int64 = 0
     var storageBytes: Int64 = 0
-    /// Extended resources, by name.
-    var others: [String: Int64] = [:]
+    var pods: Int64 = 0
+
+    mutating func add(_ other: StandardAmounts, times: Int64 = 1) {
+        self.milliCPU &+= other.milliCPU &* times
+        self.memoryBytes &+= other.memoryBytes &* times
+        self.storageBytes &+= other.storageBytes &* times
+        self.pods &+= other.pods &* times
+    }
+
+    subscript(resource: StandardResource) -> Int64 {
+        switch resource {
+        case .cpu: self.milliCPU
+        case .memory: self.memoryBytes
+        case .storage: self.storageBytes
+        }
+    }
+}
+
+/// A resource of `StandardAmounts` that containers request.
+enum StandardResource: String, CaseIterable, Sendable {
+    case cpu, memory
+    case storage = "ephemeral-storage"
+}
+
+/// A resource list in numbers.
+struct ResourceAmounts: Hashable, Sendable {
+    private static let amountMax: Int64 = 1 << 52
+
+    var standard = StandardAmounts()
+    /// Extended resources and huge pages, by name.
+    var extended: [String: Int64] = [:]
 
     init() {}
 
-    /// Reads a resource list.
     init(_ list: [String: Resource.Quantity]) {
         for (name, quantity) in list {
+            let exact = name == "cpu" ? quantity.amount.milliValue : quantity.amount.value
+            let amount = max(-Self.amountMax, min(exact, Self.amountMax))
             switch name {
-            case "cpu": self.milliCPU = quantity.amount.milliValue
-            case "memory": self.memoryBytes = quantity.amount.value
-            case "ephemeral-storage": self.storageBytes = quantity.amount.value
-            case "pods": break
-            default: self.others[name] = quantity.amount.value
+            case "cpu": self.standard.milliCPU = amount
+            case "memory": self.standard.memoryBytes = amount
+            case "ephemeral-storage": self.standard.storageBytes = amount
+            case "pods": self.standard.pods = amount
+            default: self.extended[name] = amount
             }
         }
     }
 
-    /// A sum may have been cut off, so that its parts cannot be subtracted again.
-    var isSaturated: Bool {
-        Swift.max(self.milliCPU, self.memoryBytes, self.storageBytes) == .max || self.others.values.contains(.max)
-    }
-
     static func + (left: ResourceAmounts, right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, with: right) { Self.bounded($0.addingReportingOverflow($1), $0) }
-    }
-
-    static func - (left: ResourceAmounts, right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, with: right) { Self.bounded($0.subtractingReportingOverflow($1), $0) }
-    }
-
-    /// A sum or difference that does not fit is as far on the side of its first part as there are numbers.
-    private static func bounded(_ result: (partialValue: Int64, overflow: Bool), _ first: Int64) -> Int64 {
-        guard result.overflow else { return result.partialValue }
-        return first < 0 ? .min : .max
+        left.combined(with: right) { min($0 + $1, Self.amountMax) }
     }
 
     /// The greater of both, of each resource.
-    static func max(_ left: ResourceAmounts, _ right: ResourceAmounts) -> ResourceAmounts {
-        Self.combine(left, with: right) { Swift.max($0, $1) }
-    }
+    func atLeast(_ other: ResourceAmounts) -> ResourceAmounts { self.combined(with: other, by: max) }
 
-    private static func combine(
-        _ left: ResourceAmounts,
-        with right: ResourceAmounts,
-        by operation: (Int64, Int64) -> Int64
-    ) -> ResourceAmounts {
-        var result = ResourceAmounts()
-        result.milliCPU = operation(left.milliCPU, right.milliCPU)
-        result.memoryBytes = operation(left.memoryBytes, right.memoryBytes)
-        result.storageBytes = operation(left.storageBytes, right.storageBytes)
-        for name in Set(left.others.keys).union(right.others.keys) {
-            let amount = operation(left.others[name] ?? 0, right.others[name] ?? 0)
-            if amount != 0 { result.others[name] = amount }
-        }
+    private func combined(with other: ResourceAmounts, by operation: (Int64, Int64) -> Int64) -> ResourceAmounts {
+        var result = self
+        result.standard.milliCPU = operation(self.standard.milliCPU, other.standard.milliCPU)
+        result.standard.memoryBytes = operation(self.standard.memoryBytes, other.standard.memoryBytes)
+        result.standard.storageBytes = operation(self.standard.storageBytes, other.standard.storageBytes)
+        if !other.extended.isEmpty { result.extended.merge(other.extended, uniquingKeysWith: operation) }
         return result
     }
 }

@@ -1,25 +1,56 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
+/// The part of a pod that other pods' affinities and spread constraints look at. Replicas have the same.
+struct PodTraits: Hashable, Sendable {
+    let namespace: String
+    let labels: [String: String]
+    let isTerminating: Bool
+    let terms: [AffinityTerm]
+}
+
 /// A pod with what scheduling looks at computed once.
-struct ScheduledPod: Sendable {
+final class ScheduledPod: Sendable {
+    /// A PersistentVolumeClaim that the pod mounts.
+    struct Claim: Sendable {
+        var key: ObjectKey
+        /// True for a generic ephemeral volume, whose claim must be the pod's own.
+        var isEphemeral: Bool
+    }
+
     let pod: CoreV1.Pod
     let key: ObjectKey
-    let labels: [String: String]
+    let uid: String
     let priority: Int32
+    /// For a pod that has not started, later than all others.
+    let startTime: Instant
+    let traits: PodTraits
     let demand: PodDemand
-    /// The pod's anti-affinity terms, which are checked for every other pod.
-    let antiAffinity: [AffinityTerm]
+    let claims: [Claim]
 
     init(_ pod: CoreV1.Pod) {
+        let (metadata, spec) = (pod.metadata, pod.spec)
+        let key = ObjectKey(metadata)
         self.pod = pod
-        let metadata = pod.metadata
-        self.key = ObjectKey(metadata)
-        self.labels = metadata.labels
-        self.priority = pod.spec.priority ?? 0
+        self.key = key
+        self.uid = metadata.uid
+        self.priority = spec.priority ?? 0
+        self.startTime = pod.status.startTime?.instant ?? Instant(nanosecondsSinceEpoch: .max)
+        self.traits = PodTraits(
+            namespace: key.namespace,
+            labels: metadata.labels,
+            isTerminating: metadata.deletionTimestamp != nil,
+            terms: AffinityTerm.all(of: spec.affinity, namespace: key.namespace)
+        )
         self.demand = PodDemand(pod)
-        let terms = pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
-        self.antiAffinity = terms.map { AffinityTerm($0, of: pod) }
+        self.claims = spec.volumes.compactMap { volume in
+            let source = volume.volumeSource
+            let name = source.ephemeral.map { _ in "\(key.name)-\(volume.name)" }
+            return (name ?? source.persistentVolumeClaim?.claimName).map {
+                Claim(key: ObjectKey(namespace: key.namespace, name: $0), isEphemeral: name != nil)
+            }
+        }
     }
 }

@@ -33,10 +33,10 @@ struct DisruptionBudgets: Sendable {
     func violated(by pods: [ScheduledPod]) -> Set<ObjectKey> {
         var budgets = self.budgets
         var violating: Set<ObjectKey> = []
-        for pod in pods where !pod.labels.isEmpty {
+        for pod in pods where !budgets.isEmpty && !pod.traits.labels.isEmpty {
             for place in budgets.indices {
                 let budget = budgets[place]
-                guard budget.namespace == pod.key.namespace, budget.selector.matches(pod.labels),
+                guard budget.namespace == pod.key.namespace, budget.selector.matches(pod.traits.labels),
                     !budget.disrupted.contains(pod.key.name)
                 else { continue }
                 budgets[place].allowed -= 1

@@ -12,25 +12,20 @@ struct PreemptionCandidate: Sendable {
     /// The best of several does the least harm: it breaks the fewest budgets, then ends no pod as important as others
     /// do, then the least importance in all, then the fewest pods, and then those that have run the shortest.
     static func best(of candidates: [PreemptionCandidate]) -> PreemptionCandidate? {
-        candidates.min { $0.harm < $1.harm }
+        candidates.map { (candidate: $0, harm: $0.harm) }.min { $0.harm < $1.harm }?.candidate
     }
 
     private var harm: (Int, Int32, Int64, Int, Int64) {
         let highest = self.victims.map(\.priority).max() ?? .min
         // No priority is below 0 here, so that more pods never do less harm.
         let sum = self.victims.reduce(0) { $0 + Int64($1.priority) - Int64(Int32.min) }
-        let started = self.victims.filter { $0.priority == highest }.map(\.startTime).min() ?? ScheduledPod.notStarted
+        let started = self.victims.filter { $0.priority == highest }.map(\.startTime).min()
         // The complement reverses the order as a negation would, and has a value for the earliest time, too.
-        return (self.violations, highest, sum, self.victims.count, ~started.nanosecondsSinceEpoch)
+        return (self.violations, highest, sum, self.victims.count, ~(started?.nanosecondsSinceEpoch ?? .max))
     }
 }
 
 extension ScheduledPod {
-    /// The start time assumed for a pod that has not started: later than all others.
-    static let notStarted = Instant(nanosecondsSinceEpoch: .max)
-
-    var startTime: Instant { self.pod.status.startTime?.instant ?? Self.notStarted }
-
     /// Comes first where some pods can stay: the greater priority, then the longer run.
     func isMoreImportant(than other: ScheduledPod) -> Bool {
         (-Int64(self.priority), self.startTime, self.key) < (-Int64(other.priority), other.startTime, other.key)

@@ -1,4 +1,5 @@
 internal import Core
+internal import HeapModule
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -7,9 +8,7 @@ internal import KubernetesClient
 /// Active pods are decided about in order of priority, then of their time in the queue. A pod that found no node waits
 /// until something happens that may help it, five minutes at most, and then at least until its back-off is over: 1 s
 /// after the first failure, 10 s after many.
-struct SchedulingQueue: Sendable {
-    static let initialBackoff = Duration.seconds(1)
-    static let maxBackoff = Duration.seconds(10)
+struct SchedulingQueue {
     static let unschedulableMax = Duration.seconds(300)
 
     /// The result of polling the queue.
@@ -19,153 +18,146 @@ struct SchedulingQueue: Sendable {
         case idle
     }
 
-    private enum Place: Sendable {
-        case active
-        case backoff(until: Instant)
-        case unschedulable(since: Instant, plugins: Set<String>)
-        /// Being decided about, or being bound.
-        case inFlight
+    private enum Place {
+        case active, backoff
+        case unschedulable(plugins: Set<SchedulerPlugin>)
+        /// Being decided about, or being bound. `events` is the count of those at its start; nil if it has changed.
+        case inFlight(events: Int?)
     }
 
-    private struct Entry: Sendable {
-        var pod: CoreV1.Pod
-        var place: Place
+    private struct Entry {
+        var pod: ScheduledPod
+        var place = Place.active
         var attempts = 0
-        var backoffUntil: Instant?
         /// The time of its arrival, or of its last failed attempt.
         var added: Instant
-        /// Something happened while it was in flight.
-        var isWoken = false
+        /// The number of its ticket in a heap; others of its key are void.
+        var ticket = 0
     }
 
-    private var entries: [ObjectKey: Entry] = [:]
+    private struct Ticket: Comparable {
+        var rank: Int64
+        var time: Instant
+        var key: ObjectKey
+        var number: Int
 
-    init() {}
+        static func < (left: Ticket, right: Ticket) -> Bool {
+            (left.rank, left.time, left.key) < (right.rank, right.time, right.key)
+        }
+    }
+
+    private let backoff: ClosedRange<Duration>
+    private var entries: [ObjectKey: Entry] = [:]
+    private var active = Heap<Ticket>()
+    /// Pods that become active at a time.
+    private var timed = Heap<Ticket>()
+    /// The unschedulable pods by the plugins that rejected them, so that an event looks only at those it may help.
+    private var rejected: [Set<SchedulerPlugin>: Set<ObjectKey>] = [:]
+    private var ticketCount = 0
+    private var eventCount = 0
+
+    /// - Parameter backoff: the first and the longest.
+    init(backoff: ClosedRange<Duration> = SchedulerSettings().backoff) { self.backoff = backoff }
 
     /// The pod of a key that waits here.
-    func pod(_ key: ObjectKey) -> CoreV1.Pod? { self.entries[key]?.pod }
+    func pod(_ key: ObjectKey) -> ScheduledPod? { self.entries[key]?.pod }
 
     /// A pod without a node is new, or has changed; other changes of its status give it no new chance.
-    mutating func set(_ pod: CoreV1.Pod, now: Instant) {
-        let key = ObjectKey(pod.metadata)
-        guard var entry = self.entries[key], entry.pod.metadata.uid == pod.metadata.uid else {
-            self.entries[key] = Entry(pod: pod, place: .active, added: now)
-            return
+    mutating func set(_ pod: ScheduledPod, now: Instant) {
+        guard var entry = self.entries[pod.key], entry.pod.uid == pod.uid else {
+            self.remove(pod.key)
+            return self.move(Entry(pod: pod, added: now), to: .active)
         }
+        let (old, new) = (entry.pod.pod, pod.pod)
         // Whoever lost the node where room was being made for it looks for another.
-        let isOutdone = !entry.pod.status.nominatedNodeName.isEmpty && pod.status.nominatedNodeName.isEmpty
-        let isNews = entry.pod.spec != pod.spec || entry.pod.metadata.labels != pod.metadata.labels || isOutdone
+        let isOutdone = !old.status.nominatedNodeName.isEmpty && new.status.nominatedNodeName.isEmpty
+        let isNews = old.spec != new.spec || entry.pod.traits.labels != pod.traits.labels || isOutdone
         entry.pod = pod
-        if isNews { entry = Self.woken(entry, now: now) }
-        self.entries[key] = entry
+        if isNews, case .inFlight = entry.place { entry.place = .inFlight(events: nil) }
+        self.entries[pod.key] = entry
+        if isNews, case .unschedulable = entry.place { self.move(entry, to: .backoff) }
     }
 
     /// A pod has a node, or is gone.
     mutating func remove(_ key: ObjectKey) {
-        self.entries[key] = nil
+        if let entry = self.entries.removeValue(forKey: key) { self.leavePlace(entry) }
     }
 
     /// The next pod to decide about; it is in flight from then on.
     mutating func next(now: Instant) -> Next {
-        var best: (key: ObjectKey, rank: (Int64, Instant, ObjectKey))?
-        var wake: Instant?
-        for (key, entry) in self.entries {
-            switch entry.place {
-            case .inFlight: continue
-            case .active: break
-            case .backoff(let until):
-                if until > now {
-                    wake = wake.map { min($0, until) } ?? until
-                    continue
-                }
-            case .unschedulable(let since, _):
-                let until = since + Self.unschedulableMax
-                if until > now {
-                    wake = wake.map { min($0, until) } ?? until
-                    continue
-                }
-            }
-            // The least priority has no counterpart among numbers of its own size.
-            let rank = (-Int64(entry.pod.spec.priority ?? 0), entry.added, key)
-            if best.map({ rank < $0.rank }) ?? true { best = (key, rank) }
+        while let ticket = self.timed.min {
+            let entry = self.entry(of: ticket)
+            guard entry == nil || ticket.time <= now else { break }
+            self.timed.removeMin()
+            if let entry { self.move(entry, to: .active) }
         }
-        guard let best else { return wake.map { .wait(until: $0) } ?? .idle }
-        self.entries[best.key]?.place = .inFlight
-        self.entries[best.key]?.isWoken = false
-        self.entries[best.key]?.attempts += 1
-        return .pod(best.key)
+        while let ticket = self.active.popMin() {
+            guard var entry = self.entry(of: ticket) else { continue }
+            entry.attempts += 1
+            self.move(entry, to: .inFlight(events: self.eventCount))
+            return .pod(ticket.key)
+        }
+        return self.timed.min.map { .wait(until: $0.time) } ?? .idle
     }
 
     /// The pod in flight found no node.
-    mutating func unschedulable(_ key: ObjectKey, plugins: Set<String>, now: Instant) {
-        guard var entry = self.entries[key] else { return }
+    /// - Parameter plugins: those that ruled nodes out; none if any event may help.
+    mutating func unschedulable(_ key: ObjectKey, plugins: Set<SchedulerPlugin>, now: Instant) {
+        guard var entry = self.entries[key], case .inFlight(let events) = entry.place else { return }
         entry.added = now
-        entry.backoffUntil = now + Self.backoff(attempts: entry.attempts)
-        entry.place = .unschedulable(since: now, plugins: plugins)
-        self.entries[key] = entry.isWoken ? Self.woken(entry, now: now) : entry
+        self.move(entry, to: events == self.eventCount ? .unschedulable(plugins: plugins) : .backoff)
     }
 
     /// The pod in flight could not be bound.
     mutating func failed(_ key: ObjectKey, now: Instant) {
         guard var entry = self.entries[key] else { return }
         entry.added = now
-        entry.place = .backoff(until: now + Self.backoff(attempts: entry.attempts))
-        self.entries[key] = entry
+        self.move(entry, to: .backoff)
     }
 
     /// Something happened that may help pods that found no node.
-    mutating func wake(_ event: WakeEvent, now: Instant) {
-        for (key, entry) in self.entries {
-            switch entry.place {
-            case .unschedulable(_, let plugins):
-                guard event.plugins.map({ !$0.isDisjoint(with: plugins) }) ?? true else { continue }
-                self.entries[key] = Self.woken(entry, now: now)
-            case .inFlight: self.entries[key]?.isWoken = true
-            case .active, .backoff: continue
+    mutating func wake(_ event: ClusterEvent, namespaces: [String: [String: String]] = [:]) {
+        self.eventCount += 1
+        var woken: [Entry] = []
+        for (plugins, keys) in self.rejected {
+            let concerned = plugins.filter(event.concerns)
+            guard plugins.isEmpty || !concerned.isEmpty else { continue }
+            woken += keys.compactMap { self.entries[$0] }.filter { entry in
+                plugins.isEmpty || concerned.contains { event.mayHelp(entry.pod, past: $0, namespaces: namespaces) }
             }
         }
+        for entry in woken { self.move(entry, to: .backoff) }
     }
 
-    private static func woken(_ entry: Entry, now: Instant) -> Entry {
-        var entry = entry
-        entry.isWoken = false
-        switch entry.place {
-        case .unschedulable:
-            let until = entry.backoffUntil ?? now
-            entry.place = until > now ? .backoff(until: until) : .active
-        case .inFlight: entry.isWoken = true
-        case .active, .backoff: break
+    private func entry(of ticket: Ticket) -> Entry? {
+        self.entries[ticket.key].flatMap { $0.ticket == ticket.number ? $0 : nil }
+    }
+
+    private mutating func move(_ old: Entry, to place: Place) {
+        self.leavePlace(old)
+        self.ticketCount += 1
+        var entry = old
+        (entry.place, entry.ticket) = (place, self.ticketCount)
+        var ticket = Ticket(rank: 0, time: entry.added, key: entry.pod.key, number: entry.ticket)
+        self.entries[ticket.key] = entry
+        switch place {
+        case .inFlight: return
+        case .active:
+            ticket.rank = -Int64(entry.pod.priority)
+            return self.active.insert(ticket)
+        case .backoff:
+            let doubled = self.backoff.lowerBound * (1 << min(max(0, entry.attempts - 1), 30))
+            ticket.time = entry.added + min(doubled, self.backoff.upperBound)
+        case .unschedulable(let plugins):
+            self.rejected[plugins, default: []].insert(ticket.key)
+            ticket.time = entry.added + Self.unschedulableMax
         }
-        return entry
+        self.timed.insert(ticket)
     }
 
-    private static func backoff(attempts: Int) -> Duration {
-        min(Self.initialBackoff * (1 << min(max(0, attempts - 1), 10)), Self.maxBackoff)
-    }
-}
-
-extension SchedulingQueue {
-    /// A cluster event that may make unschedulable pods schedulable.
-    enum WakeEvent: Hashable, Sendable, CaseIterable {
-        /// A node is new, or has changed in a way that matters.
-        case node
-        /// A node is gone, and maybe a topology domain with it.
-        case nodeGone
-        /// A pod that was bound, assumed or nominated is gone.
-        case podGone
-        /// A pod has been bound, or its labels have changed.
-        case podPlaced
-        /// A claim, a volume or a class of them is new, or has changed.
-        case volume
-
-        /// The filters that may now decide otherwise; nil: all.
-        var plugins: Set<String>? {
-            switch self {
-            case .node: nil
-            case .podGone: [ResourceFit.name, NodePorts.name, TopologySpread.name, PodAffinityFilter.name]
-            case .podPlaced, .nodeGone: [TopologySpread.name, PodAffinityFilter.name]
-            case .volume: [VolumeBinding.name]
-            }
-        }
+    private mutating func leavePlace(_ entry: Entry) {
+        guard case .unschedulable(let plugins) = entry.place else { return }
+        self.rejected[plugins]?.remove(entry.pod.key)
+        if self.rejected[plugins]?.isEmpty == true { self.rejected[plugins] = nil }
     }
 }

@@ -1,26 +1,59 @@
 internal import ArgumentParser
+internal import KubernetesClient
 internal import Scheduler
 
 /// `martlet scheduler`.
 struct SchedulerCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(commandName: "scheduler", abstract: "Run the scheduler alone.")
 
-    @OptionGroup var clientFlags: ClientFlags
+    @Option(
+        help: "Kubeconfig with the API server's address and the scheduler's credentials, unless --config names one."
+    )
+    var kubeconfig = ""
+    @Option(help: "KubeSchedulerConfiguration file, with profiles and extenders.") var config = ""
+    @Option(help: "Leader election among several schedulers: true or false.") var leaderElect: Bool?
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         let logger = self.logging.logger()
         let files = CertificateFiles(logger)
-        let client = try self.clientFlags.client("scheduler", files: files, logger: logger)
+        let settings = try SchedulerSettings(path: self.config, flag: "--config")
+        guard let kubeconfig = settings.kubeconfig.nonEmpty ?? self.kubeconfig.nonEmpty else {
+            throw ValidationError("--kubeconfig is missing")
+        }
         var configuration = Scheduler.Configuration(
-            client: client,
+            client: try ClientFlags.parse(["--kubeconfig", kubeconfig]).client(
+                "scheduler",
+                files: files,
+                logger: logger
+            ),
             seed: .random(in: 0...UInt64.max),
             logger: logger
         )
-        configuration.leaderElectionIdentity = LeaderIdentity.make()
-        let settings = configuration
-        try await ComponentRun.supervised("scheduler", logger: logger, following: files) {
-            try await Scheduler(settings).run()
+        configuration.settings = settings
+        if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
+        try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
+            try await Scheduler(configuration).run()
+        }
+    }
+}
+
+extension SchedulerSettings {
+    init(_ options: ClusterOptions) throws {
+        try self.init(path: options.schedulerConfigPath, flag: "--scheduler-config")
+    }
+
+    /// The configuration in the file that a flag names; the defaults if that is empty.
+    init(path: String, flag: String) throws {
+        guard !path.isEmpty else {
+            self.init()
+            return
+        }
+        let text = try RequiredFile.read(path, flag: flag)
+        do {
+            try self.init(yaml: Array(text.utf8)) { try RequiredFile.read($0, flag: flag) }
+        } catch {
+            throw BootstrapError(.badOption, "\(flag) \(path): \(error)")
         }
     }
 }

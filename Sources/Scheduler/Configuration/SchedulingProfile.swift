@@ -1,0 +1,50 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// The plugins, weights and arguments for the pods of one `schedulerName`; kube-scheduler's defaults unless changed.
+struct SchedulingProfile: Sendable {
+    /// NodeResourcesFit's `scoringStrategy`.
+    enum FitStrategy: Sendable {
+        case leastAllocated, mostAllocated
+        /// The score for each utilization from 0 to 100.
+        case requestedToCapacityRatio([Int])
+    }
+
+    static let defaultName = "default-scheduler"
+
+    var filters = SchedulerPlugin.allCases.filter { $0.filter != nil }
+    var scores = SchedulerPlugin.allCases.compactMap { plugin in plugin.score.map { (plugin, $0.weight) } }
+    var obeysGates = true
+    var preempts = true
+    /// 0: by the size of the cluster.
+    var percentageOfNodesToScore = 0
+
+    var addedAffinity: CoreV1.NodeAffinity?
+    var ignoredResources: Set<String> = []
+    var ignoredResourceGroups: Set<String> = []
+    var fitStrategy = FitStrategy.leastAllocated
+    var fitResources: [(name: String, weight: Int)] = [("cpu", 1), ("memory", 1)]
+    var balancedResources = ["cpu", "memory"]
+    var bindTimeout = Duration.seconds(600)
+    /// True if `defaultConstraints` are the system's.
+    var hasSystemSpread = true
+    var defaultConstraints = [("kubernetes.io/hostname", 3), ("topology.kubernetes.io/zone", 5)].map {
+        (key: String, skew: Int32) in
+        CoreV1.TopologySpreadConstraint {
+            $0.topologyKey = key
+            $0.maxSkew = skew
+            $0.whenUnsatisfiable = "ScheduleAnyway"
+        }
+    }
+    var hardAffinityWeight = 1
+    var ignoresPreferredTermsOfExistingPods = false
+    var candidateNodesPercentage = 10
+    var candidateNodesMin = 100
+
+    /// True if somebody else accounts for an extended resource.
+    func ignores(_ resource: String) -> Bool {
+        guard let slash = resource.firstIndex(of: "/") else { return false }
+        return self.ignoredResources.contains(resource)
+            || self.ignoredResourceGroups.contains(String(resource[..<slash]))
+    }
+}

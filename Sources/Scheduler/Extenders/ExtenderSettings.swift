@@ -1,0 +1,97 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Transport
+internal import Wire
+
+/// An element of a scheduler configuration's `extenders`: a server that takes part in decisions over HTTP.
+struct ExtenderSettings: Sendable {
+    let urlPrefix: String
+    let url: ServerURL
+    let tls: TLSClientConfiguration?
+    let timeout: Duration
+    /// The last parts of the paths to call; empty for what the extender does not do.
+    let filterVerb, prioritizeVerb, preemptVerb, bindVerb: String
+    let weight: Int
+    /// True if it is sent the names of nodes and the UIDs of victims in place of the objects.
+    let isNodeCacheCapable: Bool
+    /// True if scheduling goes on without it when it fails.
+    let isIgnorable: Bool
+    /// It is asked about pods that use one of these; about all if there are none.
+    private var managedResources: Set<String> = []
+    /// The managed resources that NodeResourcesFit leaves to it.
+    private(set) var ignoredResources: [String] = []
+
+    init(_ field: SettingsField, readFile: (_ path: String) throws -> String) throws(SchedulerSettingsError) {
+        try field.allow([
+            "urlPrefix", "filterVerb", "prioritizeVerb", "preemptVerb", "bindVerb", "weight", "enableHTTPS",
+            "tlsConfig", "httpTimeout", "nodeCacheCapable", "managedResources", "ignorable",
+        ])
+        self.urlPrefix = try field["urlPrefix"].name()
+        guard let url = try? ServerURL(self.urlPrefix) else {
+            throw field["urlPrefix"].invalid("must be an http or https URL")
+        }
+        self.url = url
+        self.tls = url.isSecure ? try Self.tls(field, readFile: readFile) : nil
+        let timeout = try field["httpTimeout"].read("must be a duration, such as 5s") {
+            $0.string.flatMap(DurationText.decode)
+        }
+        self.timeout = timeout.flatMap { $0 > 0 ? .nanoseconds($0) : nil } ?? .seconds(5)
+        self.filterVerb = try field["filterVerb"].string() ?? ""
+        self.prioritizeVerb = try field["prioritizeVerb"].string() ?? ""
+        self.preemptVerb = try field["preemptVerb"].string() ?? ""
+        self.bindVerb = try field["bindVerb"].string() ?? ""
+        self.weight = try field["weight"].integer(in: 0...Int(Int32.max)) ?? 0
+        guard self.prioritizeVerb.isEmpty || self.weight > 0 else {
+            throw field["weight"].invalid("must have a positive weight applied to it")
+        }
+        self.isNodeCacheCapable = try field["nodeCacheCapable"].bool() ?? false
+        self.isIgnorable = try field["ignorable"].bool() ?? false
+        for resource in try field["managedResources"].elements() {
+            try resource.allow(["name", "ignoredByScheduler"])
+            let name = try resource["name"].name()
+            self.managedResources.insert(name)
+            if try resource["ignoredByScheduler"].bool() == true { self.ignoredResources.append(name) }
+        }
+    }
+
+    var judgesNodes: Bool { !self.filterVerb.isEmpty || !self.prioritizeVerb.isEmpty }
+
+    func isInterested(in pod: ScheduledPod) -> Bool {
+        self.managedResources.isEmpty
+            || (pod.pod.spec.containers + pod.pod.spec.initContainers).contains { container in
+                [container.resources.requests, container.resources.limits]
+                    .contains { !self.managedResources.isDisjoint(with: $0.keys) }
+            }
+    }
+
+    private static func tls(
+        _ extender: SettingsField,
+        readFile: (_ path: String) throws -> String
+    ) throws(SchedulerSettingsError) -> TLSClientConfiguration {
+        let field = extender["tlsConfig"]
+        try field.allow(["insecure", "serverName", "certFile", "keyFile", "caFile", "certData", "keyData", "caData"])
+        func pem(_ name: String) throws(SchedulerSettingsError) -> String? {
+            let data = try field[name + "Data"].read("must be base64") { $0.string.flatMap { Base64.decode($0).bytes } }
+            if let data { return String(decoding: data, as: UTF8.self) }
+            guard let path = try field[name + "File"].string()?.nonEmpty else { return nil }
+            do {
+                return try readFile(path)
+            } catch {
+                throw field[name + "File"].invalid("\(error)")
+            }
+        }
+        let authorities = try pem("ca")
+        // As with kube-scheduler, `enableHTTPS` without a CA verifies nothing.
+        let (isInsecure, enablesHTTPS) = (
+            try field["insecure"].bool() == true, try extender["enableHTTPS"].bool() == true
+        )
+        let fallback: TLSClientConfiguration.Trust = isInsecure || enablesHTTPS ? .anyone : .system
+        return TLSClientConfiguration(
+            trust: authorities.map { .authorities(pem: $0) } ?? fallback,
+            certificateChainPEM: try pem("cert"),
+            privateKeyPEM: try pem("key"),
+            serverName: try field["serverName"].string()?.nonEmpty
+        )
+    }
+}

@@ -1,0 +1,116 @@
+/// NodeResourcesFit: rules out nodes without room for the pod's requests.
+struct ResourceFitFilter: Filter {
+    private let requests: StandardAmounts
+    private let extended: [(key: String, value: Int64)]
+    private let cluster: ClusterState
+
+    init?(_ input: PluginInput) {
+        self.requests = input.pod.demand.requests.standard
+        self.extended = input.pod.demand.requests.extended.filter { $0.value > 0 && !input.profile.ignores($0.key) }
+            .sorted { $0.key < $1.key }
+        self.cluster = input.cluster
+    }
+
+    func removeInfeasible(from nodes: inout [NodeSlot]) {
+        let (resources, wanted) = (self.cluster.resources, self.requests)
+        nodes.keep { slot in
+            let node = resources[slot]
+            return node.hasRoomForPod && node.has(wanted, of: .cpu) && node.has(wanted, of: .memory)
+                && node.has(wanted, of: .storage)
+        }
+        for (name, amount) in self.extended { nodes.keep { self.cluster.nodes[$0].has(amount, of: name) } }
+    }
+
+    func rejection(of node: NodeState) -> Rejection {
+        let resources = self.cluster.resources[node.slot]
+        let lacking =
+            StandardResource.allCases.filter { !resources.has(self.requests, of: $0) }.map(\.rawValue)
+            + self.extended.filter { !node.has($0.value, of: $0.key) }.map(\.key)
+        let reasons = (resources.hasRoomForPod ? [] : ["Too many pods"]) + lacking.map { "Insufficient " + $0 }
+        return Rejection(reasons, isFinal: false)
+    }
+}
+
+extension NodeResources {
+    fileprivate var hasRoomForPod: Bool { self.requested.pods < self.allocatable.pods }
+
+    @inline(__always) fileprivate func has(_ wanted: StandardAmounts, of resource: StandardResource) -> Bool {
+        wanted[resource] <= 0 || wanted[resource] <= self.allocatable[resource] &- self.requested[resource]
+    }
+}
+
+extension NodeState {
+    fileprivate func has(_ wanted: Int64, of name: String) -> Bool {
+        wanted <= (self.extendedAllocatable[name] ?? 0) &- (self.extendedRequested[name] ?? 0)
+    }
+}
+
+/// NodeResourcesFit: scores nodes by how full they would be, with the profile's strategy.
+enum ResourceFitScore: Score {
+    static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
+        let strategy = input.profile.fitStrategy
+        var sums = [(scores: Int, weights: Int)](repeating: (0, 0), count: nodes.count)
+        for (resource, weight) in input.profile.fitResources {
+            input.forEachUse(of: resource, on: nodes, asScored: true) { place, used, allocatable in
+                let score: Int
+                switch strategy {
+                case .leastAllocated: score = Self.percent(max(0, allocatable - used), of: allocatable)
+                case .mostAllocated: score = Self.percent(min(used, allocatable), of: allocatable)
+                case .requestedToCapacityRatio(let shape):
+                    score = shape[Self.percent(min(used, allocatable), of: allocatable)]
+                    guard score > 0 else { return }
+                }
+                sums[place] = (sums[place].scores + score * weight, sums[place].weights + weight)
+            }
+        }
+        let half = if case .requestedToCapacityRatio = strategy { 0.5 } else { 0.0 }
+        return sums.map { $0.weights == 0 ? 0 : Int(Double($0.scores) / Double($0.weights) + half) }
+    }
+}
+
+/// NodeResourcesBalancedAllocation: prefers nodes whose resources would be used alike.
+enum BalancedAllocationScore: Score {
+    static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
+        // Welford's running variance, which is exactly 0 for equal fractions.
+        var spreads = [(count: Double, mean: Double, squares: Double)](repeating: (0, 0, 0), count: nodes.count)
+        for resource in input.profile.balancedResources {
+            input.forEachUse(of: resource, on: nodes, asScored: false) { place, used, allocatable in
+                let (fraction, old) = (min(1, used / allocatable), spreads[place])
+                let mean = old.mean + (fraction - old.mean) / (old.count + 1)
+                spreads[place] = (old.count + 1, mean, old.squares + (fraction - old.mean) * (fraction - mean))
+            }
+        }
+        return spreads.map { $0.squares > 0 ? Int((1 - ($0.squares / $0.count).squareRoot()) * 100) : 100 }
+    }
+}
+
+extension PluginInput {
+    /// Calls `body` for each node that has a resource, with its place in `nodes`, what would be used with the pod
+    /// there, and what is allocatable. An extended resource counts only for pods that request it.
+    /// - Parameter asScored: containers without requests count with the default ones.
+    @inline(__always) fileprivate func forEachUse(
+        of name: String,
+        on nodes: [NodeSlot],
+        asScored: Bool,
+        _ body: (_ place: Int, _ used: Double, _ allocatable: Double) -> Void
+    ) {
+        let demand = self.pod.demand
+        guard let resource = StandardResource(rawValue: name) else {
+            guard let wanted = demand.requests.extended[name], wanted > 0 else { return }
+            for (place, slot) in nodes.enumerated() {
+                let node = self.cluster.nodes[slot]
+                guard let allocatable = node.extendedAllocatable[name], allocatable > 0 else { continue }
+                body(place, Double(max(0, (node.extendedRequested[name] ?? 0) &+ wanted)), Double(allocatable))
+            }
+            return
+        }
+        let resources = self.cluster.resources
+        let wanted = (asScored ? demand.scoredRequests : demand.requests.standard)[resource]
+        for place in nodes.indices {
+            let node = resources[nodes[place]]
+            guard node.allocatable[resource] > 0 else { continue }
+            let used = (asScored ? node.scoredRequests : node.requested)[resource] &+ wanted
+            body(place, Double(max(0, used)), Double(node.allocatable[resource]))
+        }
+    }
+}

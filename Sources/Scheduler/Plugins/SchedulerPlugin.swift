@@ -1,0 +1,112 @@
+/// The plugins of kube-scheduler's default profile, in its order.
+enum SchedulerPlugin: String, CaseIterable, Sendable {
+    case schedulingGates = "SchedulingGates"
+    case prioritySort = "PrioritySort"
+    case nodeUnschedulable = "NodeUnschedulable"
+    case nodeName = "NodeName"
+    case taintToleration = "TaintToleration"
+    case nodeAffinity = "NodeAffinity"
+    case nodePorts = "NodePorts"
+    case nodeResourcesFit = "NodeResourcesFit"
+    case volumeRestrictions = "VolumeRestrictions"
+    case nodeVolumeLimits = "NodeVolumeLimits"
+    case volumeBinding = "VolumeBinding"
+    case volumeZone = "VolumeZone"
+    case podTopologySpread = "PodTopologySpread"
+    case interPodAffinity = "InterPodAffinity"
+    case defaultPreemption = "DefaultPreemption"
+    case balancedAllocation = "NodeResourcesBalancedAllocation"
+    case imageLocality = "ImageLocality"
+    case defaultBinder = "DefaultBinder"
+
+    /// The plugin's filter. NodeName has none: a pod that names its node is not scheduled.
+    var filter: (any Filter.Type)? {
+        switch self {
+        case .nodeUnschedulable: UnschedulableFilter.self
+        case .taintToleration: TaintFilter.self
+        case .nodeAffinity: NodeAffinityFilter.self
+        case .nodePorts: NodePortsFilter.self
+        case .nodeResourcesFit: ResourceFitFilter.self
+        case .volumeRestrictions: VolumeRestrictionsFilter.self
+        case .nodeVolumeLimits: VolumeLimitsFilter.self
+        case .volumeBinding: VolumeBindingFilter.self
+        case .volumeZone: VolumeZoneFilter.self
+        case .podTopologySpread: TopologySpreadFilter.self
+        case .interPodAffinity: PodAffinityFilter.self
+        case .schedulingGates, .prioritySort, .nodeName, .defaultPreemption, .balancedAllocation, .imageLocality,
+            .defaultBinder:
+            nil
+        }
+    }
+
+    /// The plugin's score, with its default weight.
+    var score: (type: any Score.Type, weight: Int)? {
+        switch self {
+        case .taintToleration: (TaintScore.self, 3)
+        case .nodeAffinity: (NodeAffinityScore.self, 2)
+        case .nodeResourcesFit: (ResourceFitScore.self, 1)
+        case .podTopologySpread: (TopologySpreadScore.self, 2)
+        case .interPodAffinity: (PodAffinityScore.self, 2)
+        case .balancedAllocation: (BalancedAllocationScore.self, 1)
+        case .imageLocality: (ImageLocalityScore.self, 1)
+        case .schedulingGates, .prioritySort, .nodeUnschedulable, .nodeName, .nodePorts, .volumeRestrictions,
+            .nodeVolumeLimits, .volumeBinding, .volumeZone, .defaultPreemption, .defaultBinder:
+            nil
+        }
+    }
+}
+
+/// The things that plugins decide by.
+struct PluginInput {
+    let pod: ScheduledPod
+    let cluster: ClusterState
+    let profile: SchedulingProfile
+}
+
+/// The PreFilter and Filter extension points. A filter reads the cluster as it is at each call, so that it also
+/// answers for a cluster with a few pods fewer or more (`ClusterState.count`).
+protocol Filter {
+    /// Prepares for a pod; nil when it has nothing to say about it.
+    /// - Throws: the reason why no node can do.
+    init?(_ input: PluginInput) throws(Rejection)
+
+    /// Filters work on many nodes at a time, which makes a node cost nanoseconds.
+    func removeInfeasible(from nodes: inout [NodeSlot])
+
+    /// The reason why it removed a node.
+    func rejection(of node: NodeState) -> Rejection
+}
+
+/// The PreScore, Score and NormalizeScore extension points.
+protocol Score {
+    /// A score from 0 to 100 of each node, in their order; nil when all are the same to it.
+    static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]?
+}
+
+extension Score {
+    /// Raw numbers on the scale from 0 to 100, the greatest at its end; nil where all are 0.
+    static func normalized(_ raw: [Int]) -> [Int]? {
+        guard let greatest = raw.max(), greatest > 0 else { return nil }
+        return raw.map { Self.percent(Double($0), of: Double(greatest)) }
+    }
+
+    /// The quotient of integer division, without its cost and without overflow.
+    @inline(__always) static func percent(_ part: Double, of whole: Double) -> Int { Int(part * 100 / whole) }
+}
+
+/// The reason why a filter rejected a node.
+struct Rejection: Error, Hashable, Sendable {
+    /// In Kubernetes' words.
+    var reasons: [String]
+    /// True if preemption cannot help (UnschedulableAndUnresolvable).
+    var isFinal: Bool
+
+    init(_ reason: String, isFinal: Bool) {
+        self.init([reason], isFinal: isFinal)
+    }
+
+    init(_ reasons: [String], isFinal: Bool) {
+        self.reasons = reasons
+        self.isFinal = isFinal
+    }
+}

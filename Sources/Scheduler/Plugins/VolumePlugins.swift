@@ -1,0 +1,148 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// VolumeRestrictions: rules out nodes where a disk is in use, and all nodes while a ReadWriteOncePod claim is.
+struct VolumeRestrictionsFilter: Filter {
+    private let disks: [PodDemand.Disk]
+    private var exclusive: [ObjectKey] = []
+    private let cluster: ClusterState
+
+    init?(_ input: PluginInput) throws(Rejection) {
+        self.disks = input.pod.demand.disks
+        self.cluster = input.cluster
+        for use in input.pod.claims where !use.isEphemeral {
+            guard let claim = input.cluster.volumes.claims[use.key] else {
+                throw Rejection("persistentvolumeclaim \"\(use.key.name)\" not found", isFinal: true)
+            }
+            if claim.spec.accessModes.contains("ReadWriteOncePod") { self.exclusive.append(use.key) }
+        }
+        if self.disks.isEmpty, self.exclusive.isEmpty { return nil }
+    }
+
+    func removeInfeasible(from nodes: inout [NodeSlot]) {
+        if self.exclusive.contains(where: self.cluster.claims.contains) { nodes = [] }
+        if !self.disks.isEmpty { nodes.keep { !self.hasDiskInUse(self.cluster.nodes[$0]) } }
+    }
+
+    func rejection(of node: NodeState) -> Rejection {
+        let exclusive = "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode"
+        return Rejection(self.hasDiskInUse(node) ? "node(s) had no available disk" : exclusive, isFinal: false)
+    }
+
+    private func hasDiskInUse(_ node: NodeState) -> Bool {
+        node.disks.elements.contains { taken in self.disks.contains(where: taken.conflicts) }
+    }
+}
+
+/// NodeVolumeLimits: rules out nodes that would have more volumes of a CSI driver than their CSINode allows.
+struct VolumeLimitsFilter: Filter {
+    private let drivers: [(name: String, handles: Set<VolumeState.Handle>, limits: NodeMemo)]
+    private let cluster: ClusterState
+
+    init?(_ input: PluginInput) {
+        let cluster = input.cluster
+        guard !input.pod.claims.isEmpty, !cluster.volumes.limits.isEmpty else { return nil }
+        let handles = input.pod.claims.compactMap { cluster.volumes.handle(ofClaim: $0.key) }
+        self.cluster = cluster
+        self.drivers = Dictionary(grouping: handles, by: \.driver).map { driver, handles in
+            let limits = cluster.memo(.volumeLimit(driver: driver)) { [unowned cluster] in
+                max(0, cluster.volumes.limits[$0.name]?[driver] ?? .max)
+            }
+            return (driver, Set(handles), limits)
+        }
+    }
+
+    func removeInfeasible(from nodes: inout [NodeSlot]) {
+        let (states, volumes) = (self.cluster.nodes, self.cluster.volumes)
+        for (driver, handles, limits) in self.drivers {
+            nodes.keep { slot in
+                let (node, limit) = (states[slot], limits[slot])
+                let attached = volumes.attachments[node.name] ?? [:]
+                // Most nodes are within the limit even if all their volumes are different ones of this driver.
+                if node.claims.counts.count + attached.count + handles.count <= limit { return true }
+                let all =
+                    node.claims.elements.compactMap(volumes.handle(ofClaim:))
+                    + attached.values.compactMap(volumes.handle(ofVolume:))
+                let present = Set(all.filter { $0.driver == driver })
+                return handles.isSubset(of: present) || present.union(handles).count <= limit
+            }
+        }
+    }
+
+    func rejection(of node: NodeState) -> Rejection { Rejection("node(s) exceed max volume count", isFinal: false) }
+}
+
+/// VolumeBinding: rules out nodes that cannot reach the pod's volumes, or where its waiting claims would find none.
+struct VolumeBindingFilter: Filter {
+    private let volumes: PodVolumes
+    private let reachable: [NodeMemo]
+    private let cluster: ClusterState
+
+    init?(_ input: PluginInput) throws(Rejection) {
+        guard !input.pod.claims.isEmpty else { return nil }
+        self.volumes = try PodVolumes(input.pod, input.cluster.volumes)
+        self.reachable = self.volumes.bound.compactMap { NodeSelection(affinity: $0?.spec.nodeAffinity?.required) }
+            .map(input.cluster.memo(of:))
+        self.cluster = input.cluster
+    }
+
+    func removeInfeasible(from nodes: inout [NodeSlot]) {
+        if self.volumes.bound.contains(nil) { nodes = [] }
+        for memo in self.reachable { memo.removeRefusing(from: &nodes) }
+        guard !self.volumes.waiting.allSatisfy(\.fitsAnywhere) else { return }
+        nodes.keep { (try? self.volumes.bindings(on: self.cluster.nodes[$0]).get()) != nil }
+    }
+
+    func rejection(of node: NodeState) -> Rejection {
+        var reasons: [String] = []
+        if self.reachable.contains(where: { $0[node.slot] == 0 }) {
+            reasons.append("node(s) had volume node affinity conflict")
+        }
+        if case .failure(let rejection) = self.volumes.bindings(on: node) { reasons += rejection.reasons }
+        if self.volumes.bound.contains(nil) {
+            reasons.append("node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)")
+        }
+        return Rejection(reasons, isFinal: true)
+    }
+}
+
+/// VolumeZone: rules out nodes outside of the zones and regions that the labels of the pod's volumes name.
+struct VolumeZoneFilter: Filter {
+    /// Each label with its successor, by which a node may say the same.
+    private static let labels = [
+        "topology.kubernetes.io/zone": "topology.kubernetes.io/zone",
+        "topology.kubernetes.io/region": "topology.kubernetes.io/region",
+        "failure-domain.beta.kubernetes.io/zone": "topology.kubernetes.io/zone",
+        "failure-domain.beta.kubernetes.io/region": "topology.kubernetes.io/region",
+    ]
+
+    private let inZones: NodeMemo
+
+    init?(_ input: PluginInput) throws(Rejection) {
+        var allowed: [String: Set<String>] = [:]
+        for use in input.pod.claims {
+            guard let name = input.cluster.volumes.claims[use.key]?.spec.volumeName, !name.isEmpty else { continue }
+            guard let volume = input.cluster.volumes.volumes[name] else {
+                throw Rejection("persistentvolume \"\(name)\" not found", isFinal: true)
+            }
+            for (key, value) in volume.metadata.labels where Self.labels[key] != nil {
+                let zones = Set(value.split(separator: "__").map(String.init))
+                allowed[key] = allowed[key]?.intersection(zones) ?? zones
+            }
+        }
+        guard !allowed.isEmpty else { return nil }
+        self.inZones = input.cluster.memo(.inZones(allowed)) { [allowed] node in
+            // A node without any of the labels is in a cluster of one zone.
+            guard Self.labels.keys.contains(where: { node.labels[$0] != nil }) else { return 1 }
+            let isInside = allowed.allSatisfy { key, zones in
+                (node.labels[key] ?? Self.labels[key].flatMap { node.labels[$0] }).map(zones.contains) ?? false
+            }
+            return isInside ? 1 : 0
+        }
+    }
+
+    func removeInfeasible(from nodes: inout [NodeSlot]) { self.inZones.removeRefusing(from: &nodes) }
+
+    func rejection(of node: NodeState) -> Rejection { Rejection("node(s) had no available volume zone", isFinal: true) }
+}

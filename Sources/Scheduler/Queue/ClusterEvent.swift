@@ -1,0 +1,56 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// A change of the cluster that may make unschedulable pods schedulable, with its queueing hints (KEP-4247).
+enum ClusterEvent {
+    /// A node is new, or has other labels, taints or resources.
+    case node(NodeState)
+    /// A topology domain, a namespace's labels or a workload's selector may be gone or new.
+    case topology
+    /// A pod that was bound, assumed or nominated is gone, or takes less than before.
+    case podGone(ScheduledPod)
+    /// A pod has been bound, or has other labels.
+    case podPlaced(ScheduledPod)
+    /// A claim, a volume or another storage object has changed.
+    case storage
+
+    /// True if the plugin may now decide otherwise about some pod.
+    func concerns(_ plugin: SchedulerPlugin) -> Bool {
+        switch (self, plugin) {
+        case (.node, _): true
+        case (.storage, .volumeRestrictions), (.storage, .nodeVolumeLimits): true
+        case (.storage, .volumeBinding), (.storage, .volumeZone): true
+        case (.storage, _): false
+        case (_, .podTopologySpread), (_, .interPodAffinity), (.podGone, .nodeResourcesFit): true
+        case (.podGone(let gone), .nodePorts): !gone.demand.hostPorts.isEmpty
+        case (.podGone(let gone), .nodeVolumeLimits): !gone.claims.isEmpty
+        case (.podGone(let gone), .volumeRestrictions): !gone.claims.isEmpty || !gone.demand.disks.isEmpty
+        default: false
+        }
+    }
+
+    /// True unless it is certain that a plugin which the event concerns still rejects this pod.
+    /// - Parameter namespaces: the labels of all namespaces.
+    func mayHelp(_ pod: ScheduledPod, past plugin: SchedulerPlugin, namespaces: [String: [String: String]]) -> Bool {
+        switch (self, plugin) {
+        case (.podGone(let other), .podTopologySpread), (.podPlaced(let other), .podTopologySpread):
+            let constraints = pod.pod.spec.topologySpreadConstraints
+            guard other.key.namespace == pod.key.namespace else { return false }
+            // Without any of its own, it is the profile's that rejected it.
+            return constraints.isEmpty
+                || constraints.contains { $0.selector(forLabels: pod.traits.labels).matches(other.traits.labels) }
+        case (.podPlaced(let other), .interPodAffinity):
+            return pod.traits.terms.contains {
+                $0.kind == .affinity && $0.matches(other.traits, namespaces: namespaces)
+            }
+        case (.podGone(let other), .interPodAffinity):
+            return pod.traits.terms.contains { $0.matches(other.traits, namespaces: namespaces) }
+                || other.traits.terms.contains { $0.matches(pod.traits, namespaces: namespaces) }
+        case (.node(let node), .nodeAffinity): return NodeSelection(pod.pod.spec)?.selects(node) != false
+        case (.node(let node), .taintToleration): return node.untoleratedTaint(pod.pod.spec.tolerations) == nil
+        case (.node(let node), .nodeUnschedulable): return !node.isUnschedulable
+        default: return true
+        }
+    }
+}

@@ -1,0 +1,200 @@
+internal import Core
+internal import KubernetesAPI
+
+/// One attempt to find a node for a pod: filters, then scores, or else the reasons and preemption.
+struct SchedulingCycle {
+    /// The end of a cycle.
+    enum Outcome {
+        case node(String)
+        case unschedulable(Diagnosis)
+    }
+
+    /// The reasons why no node will do.
+    struct Diagnosis: Sendable {
+        /// Without what preemption says.
+        var reasons: String
+        /// The filters that ruled nodes out, any of which may change its mind; none if anything may.
+        var plugins: Set<SchedulerPlugin> = []
+        /// Nil if it was not tried.
+        var preemption: Preemption.Outcome?
+
+        /// The message of the FailedScheduling event.
+        var message: String {
+            guard case .refused(let reason, _) = self.preemption else { return self.reasons }
+            return "\(self.reasons) preemption: \(reason)"
+        }
+    }
+
+    /// A search ends early only in clusters of more nodes than this.
+    private static let feasibleMin = 100
+    private static let batchMin = 32
+
+    let input: PluginInput
+    private var filters: [(plugin: SchedulerPlugin, filter: any Filter)] = []
+    /// The reason why no node can do, from a plugin's PreFilter.
+    private var problem: (plugin: SchedulerPlugin, rejection: Rejection)?
+    /// The only nodes that need a look, if the pod names some.
+    private var named: [NodeSlot]?
+
+    private var cluster: ClusterState { self.input.cluster }
+
+    init(_ input: PluginInput) {
+        self.input = input
+        input.cluster.trimIndex()
+        for plugin in input.profile.filters {
+            do {
+                guard let filter = try plugin.filter?.init(input) else { continue }
+                self.filters.append((plugin, filter))
+                guard plugin == .nodeAffinity, let names = (filter as? NodeAffinityFilter)?.nodeNames else { continue }
+                self.named = names.sorted().compactMap { input.cluster.node($0)?.slot }
+            } catch {
+                self.problem = (plugin, error)
+                return
+            }
+        }
+    }
+
+    /// - Parameters:
+    ///   - verdict: the extenders' answer about nodes that were feasible when they were asked.
+    ///   - random: chooses between nodes that are equally good.
+    func run(with verdict: ExtenderVerdict? = nil, random: inout SeededGenerator) -> Outcome {
+        var nodes = verdict?.feasible.compactMap { self.cluster.node($0)?.slot } ?? self.search()
+        if verdict != nil { self.removeInfeasible(from: &nodes) }
+        guard !nodes.isEmpty else { return .unschedulable(self.diagnose(verdict, random: &random)) }
+        return .node(self.cluster.nodes[self.best(of: nodes, verdict, random: &random)].name)
+    }
+
+    // MARK: Filtering
+
+    /// Enough feasible nodes to choose from (`percentageOfNodesToScore`), or the one where room was made for the pod.
+    func search() -> [NodeSlot] {
+        if self.cluster.hasNominations, let name = self.cluster.nomination(of: self.input.pod.key) {
+            var nominated = self.cluster.node(name).map { [$0.slot] } ?? []
+            self.removeInfeasible(from: &nominated)
+            if !nominated.isEmpty { return nominated }
+        }
+        let order = self.named ?? self.cluster.order
+        let wanted = self.feasibleWanted(of: order.count)
+        var (feasible, seen) = ([NodeSlot](), 0)
+        while seen < order.count, feasible.count < wanted {
+            let start = (self.cluster.searchStart + seen) % order.count
+            // The fewer have passed so far, the more are needed for the rest.
+            let expected = (wanted - feasible.count) * max(1, seen / (feasible.count + 1))
+            let count = min(max(Self.batchMin, min(expected, max(wanted, seen))), order.count - max(start, seen))
+            var batch = Array(order[start..<start + count])
+            self.removeInfeasible(from: &batch)
+            feasible += batch
+            seen += count
+        }
+        if self.named == nil, seen > 0 { self.cluster.searchStart = (self.cluster.searchStart + seen) % order.count }
+        return feasible
+    }
+
+    private func feasibleWanted(of count: Int) -> Int {
+        let configured = self.input.profile.percentageOfNodesToScore
+        let percentage = configured > 0 ? configured : max(5, 50 - count / 125)
+        return min(count, max(Self.feasibleMin, count * percentage / 100))
+    }
+
+    /// Pods that are nominated to a node count as present, but no pod may depend on them: a node has to do both ways.
+    func removeInfeasible(from nodes: inout [NodeSlot]) {
+        if self.problem != nil { nodes = [] }
+        for (_, filter) in self.filters where !nodes.isEmpty { filter.removeInfeasible(from: &nodes) }
+        guard self.cluster.hasNominations else { return }
+        let states = self.cluster.nodes
+        nodes.keep { self.rejectionBesideNominated(states[$0]) == nil }
+    }
+
+    /// The first filter that rejects a node, with its reason; nil if the node is feasible.
+    func rejection(of node: NodeState) -> (plugin: SchedulerPlugin, rejection: Rejection)? {
+        self.problem ?? self.rejectionBesideNominated(node) ?? self.firstRejection(of: node)
+    }
+
+    private func rejectionBesideNominated(_ node: NodeState) -> (plugin: SchedulerPlugin, rejection: Rejection)? {
+        guard !node.nominated.isEmpty else { return nil }
+        let pod = self.input.pod
+        let others = node.nominated.filter { $0.pod.key != pod.key && $0.pod.priority >= pod.priority }
+        guard !others.isEmpty else { return nil }
+        for other in others { self.cluster.count(other, on: node, times: 1) }
+        defer { for other in others { self.cluster.count(other, on: node, times: -1) } }
+        return self.firstRejection(of: node)
+    }
+
+    private func firstRejection(of node: NodeState) -> (plugin: SchedulerPlugin, rejection: Rejection)? {
+        var nodes = [node.slot]
+        for (plugin, filter) in self.filters {
+            filter.removeInfeasible(from: &nodes)
+            if nodes.isEmpty { return (plugin, filter.rejection(of: node)) }
+        }
+        return nil
+    }
+
+    // MARK: Scoring
+
+    /// The weighted sum of all plugins' scores, for each node.
+    func scores(of nodes: [NodeSlot]) -> [Int] {
+        var totals = [Int](repeating: 0, count: nodes.count)
+        for (plugin, weight) in self.input.profile.scores {
+            guard let scores = plugin.score?.type.scores(of: nodes, self.input) else { continue }
+            for place in totals.indices { totals[place] += scores[place] * weight }
+        }
+        return totals
+    }
+
+    private func best(of nodes: [NodeSlot], _ verdict: ExtenderVerdict?, random: inout SeededGenerator) -> NodeSlot {
+        guard nodes.count > 1 else { return nodes[0] }
+        var totals = self.scores(of: nodes)
+        if let verdict {
+            for place in totals.indices { totals[place] += verdict.scores[self.cluster.nodes[nodes[place]].name] ?? 0 }
+        }
+        let greatest = totals.max()
+        var equals = Array(nodes.indices)
+        equals.keep { totals[$0] == greatest }
+        return nodes[equals.randomElement(using: &random) ?? 0]
+    }
+
+    // MARK: Diagnosis
+
+    private func diagnose(_ verdict: ExtenderVerdict?, random: inout SeededGenerator) -> Diagnosis {
+        let (order, states) = (self.cluster.order, self.cluster.nodes)
+        guard !order.isEmpty else { return Diagnosis(reasons: "no nodes available to schedule pods") }
+        var reasons = ReasonHistogram()
+        var plugins: Set<SchedulerPlugin> = []
+        var resolvable: [NodeState] = []
+        for slot in self.problem == nil ? self.named ?? order : [] {
+            let found = self.rejection(of: states[slot])
+            if let found { plugins.insert(found.plugin) }
+            guard let rejection = found?.rejection ?? verdict?.rejections[states[slot].name] else { continue }
+            reasons.add(rejection.reasons)
+            if !rejection.isFinal { resolvable.append(states[slot]) }
+        }
+        if let named, named.count < order.count {
+            reasons.add(["node(s) didn't satisfy plugin(s) [NodeAffinity]"], times: order.count - named.count)
+            plugins.insert(.nodeAffinity)
+        }
+        var diagnosis = Diagnosis(reasons: reasons.message(nodeCount: order.count), plugins: plugins)
+        if let problem {
+            // What is wrong with the pod itself is said once, not of each node.
+            let text = "0/\(order.count) nodes are available: \(problem.rejection.reasons.joined(separator: ", "))."
+            diagnosis = Diagnosis(reasons: text, plugins: [problem.plugin])
+        }
+        // Nobody knows what makes an extender change its mind.
+        if verdict != nil { diagnosis.plugins = [] }
+        if self.input.profile.preempts { diagnosis.preemption = Preemption(self).run(on: resolvable, random: &random) }
+        return diagnosis
+    }
+}
+
+/// The reasons for which nodes were ruled out, each with the number of those.
+struct ReasonHistogram {
+    private var counts: [String: Int] = [:]
+
+    mutating func add(_ reasons: [String], times: Int = 1) {
+        for reason in reasons where times > 0 { self.counts[reason, default: 0] += times }
+    }
+
+    func message(nodeCount: Int) -> String {
+        let reasons = self.counts.map { "\($0.value) \($0.key)" }.sorted().joined(separator: ", ")
+        return "0/\(nodeCount) nodes are available:" + (reasons.isEmpty ? "" : " \(reasons).")
+    }
+}

@@ -1,0 +1,158 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// A pod's claims: the volumes of those that are bound, and the ways to one for those that wait for its node.
+struct PodVolumes {
+    /// The volumes of the bound claims; nil for one that does not exist.
+    private(set) var bound: [CoreV1.PersistentVolume?] = []
+    /// The smallest first, so that none takes a volume which only a larger one could use.
+    private(set) var waiting: [WaitingClaim] = []
+
+    /// - Throws: the problem with a claim that rules out every node.
+    init(_ pod: ScheduledPod, _ state: VolumeState) throws(Rejection) {
+        var hasImmediate = false
+        var seen: Set<ObjectKey> = []
+        for use in pod.claims where seen.insert(use.key).inserted {
+            let claim = try Self.claim(use, of: pod, in: state)
+            if claim.isFullyBound {
+                self.bound.append(state.volumes[claim.spec.volumeName])
+            } else if claim.spec.volumeName.isEmpty, let waited = state.storageClass(of: claim), waited.waitsForConsumer
+            {
+                self.waiting.append(WaitingClaim(claim, of: waited, in: state))
+            } else {
+                hasImmediate = true
+            }
+        }
+        if hasImmediate { throw Rejection("pod has unbound immediate PersistentVolumeClaims", isFinal: true) }
+        self.waiting.sort { $0.size < $1.size }
+    }
+
+    private static func claim(
+        _ use: ScheduledPod.Claim,
+        of pod: ScheduledPod,
+        in state: VolumeState
+    ) throws(Rejection) -> CoreV1.PersistentVolumeClaim {
+        let name = "persistentvolumeclaim \"\(use.key.name)\""
+        guard let claim = state.claims[use.key] else {
+            let waiting = "waiting for ephemeral volume controller to create the \(name)"
+            throw Rejection(use.isEphemeral ? waiting : "\(name) not found", isFinal: true)
+        }
+        if claim.status.phase == "Lost" {
+            throw Rejection(
+                "\(name) bound to non-existent persistentvolume \"\(claim.spec.volumeName)\"",
+                isFinal: true
+            )
+        }
+        if claim.metadata.deletionTimestamp != nil { throw Rejection("\(name) is being deleted", isFinal: true) }
+        if use.isEphemeral, claim.metadata.controllerReference?.uid != pod.uid {
+            throw Rejection("PVC \(use.key) was not created for pod \(pod.key) (pod is not owner)", isFinal: true)
+        }
+        return claim
+    }
+
+    /// The bindings that give all waiting claims a volume on a node; the reason if there are none.
+    func bindings(on node: NodeState) -> Result<[ClaimPlan], Rejection> {
+        var plans: [ClaimPlan] = []
+        for waiting in self.waiting {
+            let unbindable = Rejection("node(s) didn't find available persistent volumes to bind", isFinal: true)
+            if let selected = waiting.selectedNode {
+                guard selected == node.name else { return .failure(unbindable) }
+            } else if let volume = waiting.volume(on: node, besides: plans.compactMap(\.volume?.metadata.name)) {
+                plans.append(ClaimPlan(claim: waiting.claim, volume: volume))
+                continue
+            }
+            guard waiting.canProvision(on: node) else { return .failure(unbindable) }
+            guard waiting.hasCapacity(on: node) else {
+                return .failure(Rejection("node(s) did not have enough free storage", isFinal: true))
+            }
+            plans.append(ClaimPlan(claim: waiting.claim, volume: nil))
+        }
+        return .success(plans)
+    }
+}
+
+/// A claim that gets its volume once its first pod has a node (WaitForFirstConsumer).
+struct WaitingClaim {
+    let claim: CoreV1.PersistentVolumeClaim
+    let size: Quantity
+    /// The node on which its volume is being provisioned already.
+    let selectedNode: String?
+    /// The volumes that suffice, the smallest first.
+    private let volumes: [CoreV1.PersistentVolume]
+    /// The places in `volumes` of those that need a label's value, by key and value: a node has few among thousands.
+    private var byLabel: [String: [String: [Int]]] = [:]
+    private var others: [Int] = []
+    private let hasProvisioner: Bool
+    private let allowedTopologies: [CoreV1.TopologySelectorTerm]
+    /// The parts of the cluster with room for it; nil if its driver does not tell.
+    private var roomy: [LabelSelector]?
+
+    init(_ claim: CoreV1.PersistentVolumeClaim, of storageClass: StorageV1.StorageClass, in state: VolumeState) {
+        let size = claim.spec.resources.requests["storage"]?.amount ?? .zero
+        self.claim = claim
+        self.size = size
+        self.selectedNode = claim.metadata.annotations[VolumeAnnotation.selectedNode]
+        self.hasProvisioner = storageClass.hasProvisioner
+        self.allowedTopologies = storageClass.allowedTopologies
+        self.volumes = Self.sufficient(state.unboundVolumes(for: claim), for: claim)
+        for (place, volume) in self.volumes.enumerated() {
+            let terms = volume.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []
+            guard terms.count == 1, let label = terms[0].matchExpressions.first(where: { $0.operator == "In" }) else {
+                self.others.append(place)
+                continue
+            }
+            for value in label.values { self.byLabel[label.key, default: [:]][value, default: []].append(place) }
+        }
+        guard state.drivers[storageClass.provisioner]?.spec.storageCapacity == true else { return }
+        self.roomy = state.capacities.values.compactMap { capacity in
+            guard capacity.storageClassName == storageClass.metadata.name,
+                let room = capacity.maximumVolumeSize ?? capacity.capacity, room.amount >= size
+            else { return nil }
+            return try? LabelSelector(capacity.nodeTopology)
+        }
+    }
+
+    /// A volume that was set aside for the claim is the only one for it.
+    private static func sufficient(
+        _ volumes: [CoreV1.PersistentVolume],
+        for claim: CoreV1.PersistentVolumeClaim
+    ) -> [CoreV1.PersistentVolume] {
+        let match = VolumeMatch(claim: claim, node: nil)
+        let sufficient = volumes.filter { match.best(of: [$0]) != nil }
+        if let reserved = sufficient.first(where: { $0.spec.claimRef != nil }) { return [reserved] }
+        return sufficient.map {
+            (size: $0.spec.capacity["storage"]?.amount ?? .zero, name: $0.metadata.name, volume: $0)
+        }
+        .sorted { ($0.size, $0.name) < ($1.size, $1.name) }.map(\.volume)
+    }
+
+    /// True if every node is as good for it as any other.
+    var fitsAnywhere: Bool {
+        self.selectedNode == nil && self.hasProvisioner && self.allowedTopologies.isEmpty && self.roomy == nil
+    }
+
+    fileprivate func volume(on node: NodeState, besides taken: [String]) -> CoreV1.PersistentVolume? {
+        let lists = self.byLabel.compactMap { key, places in node.labels[key].flatMap { places[$0] } } + [self.others]
+        let firsts = lists.compactMap { places in
+            places.first { place in
+                self.volumes[place].isReachable(fromNode: node.name, labels: node.labels)
+                    && !taken.contains(self.volumes[place].metadata.name)
+            }
+        }
+        return firsts.min().map { self.volumes[$0] }
+    }
+
+    fileprivate func canProvision(on node: NodeState) -> Bool {
+        guard self.hasProvisioner else { return false }
+        return self.allowedTopologies.isEmpty
+            || self.allowedTopologies.contains { term in
+                !term.matchLabelExpressions.isEmpty
+                    && term.matchLabelExpressions.allSatisfy { node.labels[$0.key].map($0.values.contains) ?? false }
+            }
+    }
+
+    fileprivate func hasCapacity(on node: NodeState) -> Bool {
+        self.roomy?.contains { $0.matches(node.labels) } ?? true
+    }
+}

@@ -1,0 +1,56 @@
+internal import Core
+internal import HeapModule
+internal import KubernetesClient
+
+/// The assumed pods whose claims are being bound or provisioned, and that are bound to their nodes after that.
+struct PreBindings {
+    struct Entry {
+        let pod: ScheduledPod
+        let node: String
+        let plans: [ClaimPlan]
+        let deadline: Instant
+    }
+
+    private struct Deadline: Comparable {
+        var time: Instant
+        var pod: ObjectKey
+
+        static func < (left: Deadline, right: Deadline) -> Bool { (left.time, left.pod) < (right.time, right.pod) }
+    }
+
+    private var entries: [ObjectKey: Entry] = [:]
+    private var podsOfClaims: [ObjectKey: Set<ObjectKey>] = [:]
+    private var deadlines = Heap<Deadline>()
+
+    mutating func add(_ entry: Entry) {
+        self.entries[entry.pod.key] = entry
+        for plan in entry.plans { self.podsOfClaims[plan.key, default: []].insert(entry.pod.key) }
+        self.deadlines.insert(Deadline(time: entry.deadline, pod: entry.pod.key))
+    }
+
+    @discardableResult
+    mutating func remove(_ pod: ObjectKey) -> Entry? {
+        guard !self.entries.isEmpty, let entry = self.entries.removeValue(forKey: pod) else { return nil }
+        for plan in entry.plans {
+            self.podsOfClaims[plan.key]?.remove(pod)
+            if self.podsOfClaims[plan.key]?.isEmpty == true { self.podsOfClaims[plan.key] = nil }
+        }
+        while let first = self.deadlines.min, self.entries[first.pod]?.deadline != first.time {
+            self.deadlines.removeMin()
+        }
+        return entry
+    }
+
+    subscript(pod: ObjectKey) -> Entry? { self.entries[pod] }
+
+    /// The one whose time runs out first.
+    var first: Entry? { self.deadlines.min.flatMap { self.entries[$0.pod] } }
+
+    func waiting(for claims: Set<ObjectKey>) -> [Entry] {
+        Set(claims.flatMap { self.podsOfClaims[$0] ?? [] }).sorted().compactMap { self.entries[$0] }
+    }
+
+    func waiting(on node: String) -> [Entry] {
+        self.entries.values.filter { $0.node == node }.sorted { $0.pod.key < $1.pod.key }
+    }
+}

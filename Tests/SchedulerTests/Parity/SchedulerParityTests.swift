@@ -1,0 +1,66 @@
+import Foundation
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Wire
+
+@testable import Scheduler
+
+/// Holds filters, scores and messages against those that `record.py` got from kube-scheduler 1.32.3.
+struct SchedulerParityTests {
+    @Test func decisionsAreKubeSchedulers() throws {
+        let recorded = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "answers.jsonl").path
+        let path = ProcessInfo.processInfo.environment["SCHEDULER_ANSWERS"] ?? recorded
+        let lines = try Data(contentsOf: URL(filePath: path)).split(separator: UInt8(ascii: "\n")).map(Array.init)
+        let settings = try SchedulerSettings(yaml: lines[0]) { _ in "" }
+        var cluster = ClusterState()
+        var compared = 0
+        for (number, line) in lines.enumerated().dropFirst() {
+            let json = try JSONParser.parse(line)
+            guard let probe = json["pod"] else {
+                cluster = ClusterState()
+                for object in json["cluster"]?.array ?? [] { try Self.add(object, to: cluster) }
+                continue
+            }
+            let pod = try CoreV1.Pod(json: probe.encoded)
+            let profile = try #require(settings.profiles[pod.spec.schedulerName.nonEmpty ?? "default-scheduler"])
+            compared += 1
+            guard let scores = json["scores"]?.object else {
+                let message = Decision(about: pod, in: cluster, profile: profile).message
+                #expect(message == json["message"]?.string, "line \(number + 1)")
+                continue
+            }
+            let cycle = cluster.cycle(for: pod, profile: profile)
+            let nodes = cycle.search()
+            let ours = zip(nodes.map { cluster.nodes[$0].name }, cycle.scores(of: nodes))
+            let theirs = scores.members.map { ($0.key, Int($0.value.integer ?? 0)) }
+            #expect(Self.leads(Array(ours)) == Self.leads(theirs), "line \(number + 1)")
+        }
+        #expect(compared > 200)
+    }
+
+    /// Scores above the least: a plugin to which all nodes are the same is left out here.
+    private static func leads(_ scores: [(node: String, score: Int)]) -> [String] {
+        let least = scores.map(\.score).min() ?? 0
+        return scores.map { "\($0.node) +\($0.score - least)" }.sorted()
+    }
+
+    private static func add(_ json: JSONValue, to cluster: ClusterState) throws {
+        let key = ObjectKey(try MetaV1.ObjectMeta(json: json["metadata"]?.encoded ?? []))
+        let bytes = json.encoded
+        switch json["kind"]?.string {
+        case "Node": cluster.set(try CoreV1.Node(json: bytes))
+        case "Pod":
+            let pod = try CoreV1.Pod(json: bytes)
+            cluster.place(ScheduledPod(pod), on: pod.spec.nodeName, isAssumed: false)
+        case "Service":
+            cluster.selectors.serviceChanged(key, from: [:], to: try CoreV1.Service(json: bytes).spec.selector)
+        case "PersistentVolumeClaim": cluster.volumes.set(try CoreV1.PersistentVolumeClaim(json: bytes), key)
+        case "PersistentVolume": cluster.volumes.set(try CoreV1.PersistentVolume(json: bytes), named: key.name)
+        case "StorageClass": cluster.volumes.classes[key.name] = try .init(json: bytes)
+        case "CSIDriver": cluster.volumes.drivers[key.name] = try .init(json: bytes)
+        case "CSIStorageCapacity": cluster.volumes.capacities[key] = try .init(json: bytes)
+        default: cluster.setVolumeLimits(try .init(json: bytes), named: key.name)
+        }
+    }
+}
