@@ -22,7 +22,7 @@ endif
 RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES)
 UP_FLAGS ?=
 
-.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-node bench-cluster soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster soak pause simulate fuzz up reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -119,6 +119,13 @@ bench-store: test-deps release ## Print this store's costs and rates beside thos
 bench-api: release ## Print this API server's costs and rates, and those of KUBECONFIG's server (its process: PID) beside them.
 	.build/release/martlet bench api --seconds $(if $(QUICK),1,5) \
 	    $(if $(KUBECONFIG),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID))
+
+bench-scheduler: release ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
+	.build/release/martlet bench scheduler $(if $(NODES),--nodes $(NODES)) \
+	    $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID))
+
+bench-scale: release ## Print the time and memory that the control plane needs for 50,000 pods on 5,000 hollow nodes.
+	.build/release/martlet bench scale $(if $(QUICK),--nodes 500 --deployments 50)
 
 bench-node: test-deps release ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
 	$(SUDO) .build/release/martlet bench node --pods $(if $(QUICK),5,50)

@@ -8,7 +8,7 @@ package struct BenchCommand: AsyncParsableCommand {
         abstract: "Measure what this build costs and how fast it is.",
         subcommands: [
             ClusterBenchCommand.self, StoreBenchCommand.self, APIBenchCommand.self, NodeBenchCommand.self,
-            SoakBenchCommand.self, PauseBenchCommand.self,
+            SoakBenchCommand.self, PauseBenchCommand.self, SchedulerBenchCommand.self, ScaleBenchCommand.self,
         ],
         defaultSubcommand: ClusterBenchCommand.self
     )

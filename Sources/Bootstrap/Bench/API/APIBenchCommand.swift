@@ -32,21 +32,19 @@ struct APIBenchCommand: AsyncParsableCommand {
         let rows = APIRow.all.filter { names.isEmpty || names.contains($0.name) }
         var logger = Logger(label: "bench")
         logger.logLevel = .error
-        let server = try APIBenchServer()
-        do {
-            try await self.measure(rows, [try await server.start(port: self.port, logger: logger)] + self.other(logger))
-        } catch {
-            try server.remove()
-            throw error
+        try await APIBenchServer.with(port: self.port, logger: logger) { server in
+            let own = try Self.target(named: "martlet", kubeconfig: server.kubeconfig, pid: server.pid, logger: logger)
+            let other = try self.kubeconfig.map { try Self.target(kubeconfig: $0, pid: self.pid, logger: logger) }
+            try await self.measure(rows, [own, other].compactMap(\.self))
         }
-        try server.remove()
     }
 
-    private func other(_ logger: Logger) throws -> [APITarget] {
-        guard let kubeconfig else { return [] }
+    private static func target(named name: String? = nil, kubeconfig: String, pid: Int32?, logger: Logger) throws
+        -> APITarget
+    {
         let connection = try Kubeconfig(path: kubeconfig).connection()
         let configuration = try ClientConfiguration(connection, userAgent: "martlet-bench")
-        return [try APITarget(name: connection.server, configuration, pid: self.pid, logger: logger)]
+        return try APITarget(name: name ?? connection.server, configuration, pid: pid, logger: logger)
     }
 
     private func measure(_ rows: [APIRow], _ targets: [APITarget]) async throws {

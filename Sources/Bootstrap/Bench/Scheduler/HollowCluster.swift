@@ -1,0 +1,83 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// Nodes that exist only in an API server, in ten zones, and a namespace for pods on them.
+struct HollowCluster: Sendable {
+    static let namespace = "bench-scheduler"
+    static let zoneKey = "topology.kubernetes.io/zone"
+    static let hostKey = "kubernetes.io/hostname"
+    static let priorityClass = "bench-high"
+    /// Requests under way at a time.
+    static let writers = 32
+
+    let client: KubernetesClient
+    let nodeCount: Int
+
+    static func nodeName(_ number: Int) -> String { "hollow-\(number)" }
+
+    /// Makes what is missing of it.
+    func prepare() async throws {
+        try await self.create(CoreV1.Namespace.self, ["metadata": ["name": .string(Self.namespace)]])
+        try await self.create(CoreV1.ServiceAccount.self, ["metadata": Self.metadata("default")])
+        try await self.create(
+            SchedulingV1.PriorityClass.self,
+            ["metadata": ["name": .string(Self.priorityClass)], "value": 10]
+        )
+        try await self.forEach(self.nodeCount) { number in
+            guard var node = try await self.create(CoreV1.Node.self, Self.node(number)) else { return }
+            // Admission has tainted it as not ready.
+            node.spec.taints = []
+            try await self.client.update(node)
+        }
+    }
+
+    func forEach(_ count: Int, _ body: @escaping @Sendable (_ number: Int) async throws -> Void) async throws {
+        try await APILoad.spread(over: Self.writers, count: count) { number, _ in try await body(number) }
+    }
+
+    /// - Returns: nil if it exists already.
+    @discardableResult
+    func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws -> Object? {
+        do {
+            return try await self.client.create(Object(json: json.encoded))
+        } catch let error as StatusError where error.isAlreadyExists {
+            return nil
+        }
+    }
+
+    func deletePods() async throws {
+        try await self.client.deleteCollection(
+            CoreV1.Pod.resource,
+            namespace: Self.namespace,
+            DeleteOptions(gracePeriodSeconds: 0)
+        )
+    }
+
+    static func metadata(_ name: String, _ more: JSONObject = [:]) -> JSONValue {
+        var metadata = more
+        (metadata["name"], metadata["namespace"]) = (.string(name), .string(Self.namespace))
+        return .object(metadata)
+    }
+
+    /// The spec of a pod with one container, of which a node holds 40 unless it asks for more CPU.
+    static func podSpec(cpu: String = "100m", _ more: JSONObject = [:]) -> JSONValue {
+        let resources: JSONValue = ["requests": ["cpu": .string(cpu), "memory": "500Mi"]]
+        var spec = more
+        spec["containers"] = [["name": "pause", "image": "pause:3.10", "resources": resources]]
+        spec["terminationGracePeriodSeconds"] = 0
+        return .object(spec)
+    }
+
+    private static func node(_ number: Int) -> JSONValue {
+        let name = JSONValue.string(Self.nodeName(number))
+        let labels = JSONObject([(Self.hostKey, name), (Self.zoneKey, .string("zone-\(number % 10)"))])
+        let amounts: JSONValue = ["cpu": "4", "memory": "32Gi", "pods": "110"]
+        return [
+            "metadata": ["name": name, "labels": .object(labels)],
+            "status": [
+                "capacity": amounts, "allocatable": amounts, "conditions": [["type": "Ready", "status": "True"]],
+            ],
+        ]
+    }
+}
