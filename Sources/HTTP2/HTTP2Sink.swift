@@ -99,7 +99,10 @@ final class HTTP2Sink {
 
     /// The bytes as a slice of the input they are part of.
     private func chunk(_ bytes: UnsafeBufferPointer<UInt8>) -> ByteBuffer {
-        if bytes.count >= Self.sliceBytesMin, let inputStart = self.inputStart, let start = bytes.baseAddress {
+        // A slice keeps all of the input's storage, which TLS then copies before it reads on: after one burst has made
+        // that large, each watch event would cost a megabyte.
+        let isWorthIt = bytes.count >= Self.sliceBytesMin && self.input.readableBytes >= self.input.storageCapacity / 2
+        if isWorthIt, let inputStart = self.inputStart, let start = bytes.baseAddress {
             let offset = start - inputStart
             let index = self.input.readerIndex + offset
             if offset >= 0, let slice = self.input.getSlice(at: index, length: bytes.count) { return slice }

@@ -35,7 +35,10 @@ final class ObjectMirror<T: TypedMessage>: Sendable {
     }
 
     /// Every object, as last seen.
-    var all: [T] { self.state.withLock { $0.places.values.flatMap(\.values) } }
+    var all: [T] {
+        // No key path: one into a generic type is instantiated at each call.
+        self.state.withLock { $0.places.values.flatMap { $0.values } }
+    }
 
     /// Those of a namespace, as last seen; of a kind without namespaces all. They are not copied, so that every request
     /// can look through them.
