@@ -111,12 +111,11 @@ struct SchedulingCycle {
     }
 
     private func rejectionBesideNominated(_ node: NodeState) -> (plugin: SchedulerPlugin, rejection: Rejection)? {
-        guard !node.nominated.isEmpty else { return nil }
         let pod = self.input.pod
-        let others = node.nominated.filter { $0.pod.key != pod.key && $0.pod.priority >= pod.priority }
-        guard !others.isEmpty else { return nil }
-        for other in others { self.cluster.count(other, on: node, times: 1) }
-        defer { for other in others { self.cluster.count(other, on: node, times: -1) } }
+        func counts(_ other: Resident) -> Bool { other.pod.priority >= pod.priority && other.pod.key != pod.key }
+        guard node.nominated.contains(where: counts) else { return nil }
+        for other in node.nominated where counts(other) { self.cluster.count(other, on: node, times: 1) }
+        defer { for other in node.nominated where counts(other) { self.cluster.count(other, on: node, times: -1) } }
         return self.firstRejection(of: node)
     }
 
@@ -161,13 +160,25 @@ struct SchedulingCycle {
         var reasons = ReasonHistogram()
         var plugins: Set<SchedulerPlugin> = []
         var resolvable: [NodeState] = []
-        for slot in self.problem == nil ? self.named ?? order : [] {
-            let found = self.rejection(of: states[slot])
-            if let found { plugins.insert(found.plugin) }
-            guard let rejection = found?.rejection ?? verdict?.rejections[states[slot].name] else { continue }
+        var left = self.problem == nil ? self.named ?? order : []
+        func note(_ rejection: Rejection?, of node: NodeSlot) {
+            guard let rejection else { return }
             reasons.add(rejection.reasons)
-            if !rejection.isFinal { resolvable.append(states[slot]) }
+            if !rejection.isFinal { resolvable.append(states[node]) }
         }
+        left.keep { node in
+            guard let found = self.rejectionBesideNominated(states[node]) else { return true }
+            plugins.insert(found.plugin)
+            note(found.rejection, of: node)
+            return false
+        }
+        for (plugin, filter) in self.filters {
+            let before = left
+            filter.removeInfeasible(from: &left)
+            if left.count < before.count { plugins.insert(plugin) }
+            for node in before.removing(left) { note(filter.rejection(of: states[node]), of: node) }
+        }
+        for node in left { note(verdict?.rejections[states[node].name], of: node) }
         if let named, named.count < order.count {
             reasons.add(["node(s) didn't satisfy plugin(s) [NodeAffinity]"], times: order.count - named.count)
             plugins.insert(.nodeAffinity)
@@ -187,14 +198,22 @@ struct SchedulingCycle {
 
 /// The reasons for which nodes were ruled out, each with the number of those.
 struct ReasonHistogram {
-    private var counts: [String: Int] = [:]
+    private var counts: [[String]: Int] = [:]
+    /// Nodes come in runs of the same reasons, which are not hashed for each.
+    private var run: (reasons: [String], count: Int) = ([], 0)
 
     mutating func add(_ reasons: [String], times: Int = 1) {
-        for reason in reasons where times > 0 { self.counts[reason, default: 0] += times }
+        if reasons != self.run.reasons {
+            self.counts[self.run.reasons, default: 0] += self.run.count
+            self.run = (reasons, 0)
+        }
+        self.run.count += times
     }
 
     func message(nodeCount: Int) -> String {
-        let reasons = self.counts.map { "\($0.value) \($0.key)" }.sorted().joined(separator: ", ")
+        let all = (self.counts.map { ($0, $1) } + [self.run]).flatMap { reasons, count in reasons.map { ($0, count) } }
+        let reasons = Dictionary(all, uniquingKeysWith: +).filter { $0.value > 0 }.map { "\($0.value) \($0.key)" }
+            .sorted().joined(separator: ", ")
         return "0/\(nodeCount) nodes are available:" + (reasons.isEmpty ? "" : " \(reasons).")
     }
 }

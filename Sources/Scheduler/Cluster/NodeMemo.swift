@@ -86,6 +86,12 @@ struct NodeSelection: Hashable {
 }
 
 extension Array where Element == NodeSlot {
+    /// The nodes that are not among `kept`, which are in the same order.
+    func removing(_ kept: [NodeSlot]) -> [NodeSlot] {
+        var rest = kept[...]
+        return self.filter { rest.first != $0 || rest.popFirst() == nil }
+    }
+
     /// Keeps the nodes that pass, in their order.
     @inline(__always) mutating func keep(where passes: (NodeSlot) -> Bool) {
         var count = 0

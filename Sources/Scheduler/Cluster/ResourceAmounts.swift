@@ -27,7 +27,7 @@ struct StandardAmounts: Hashable, Sendable {
 }
 
 /// A resource of `StandardAmounts` that containers request.
-enum StandardResource: String, CaseIterable, Sendable {
+enum StandardResource: String, Sendable {
     case cpu, memory
     case storage = "ephemeral-storage"
 }

@@ -1,5 +1,11 @@
 /// NodeResourcesFit: rules out nodes without room for the pod's requests.
 struct ResourceFitFilter: Filter {
+    /// The reasons for each set of lacking resources, as bits: a full cluster gives them thousands of times for a pod.
+    private static let reasons = (0..<16).map { lacking in
+        ["Too many pods", "Insufficient cpu", "Insufficient memory", "Insufficient ephemeral-storage"]
+            .enumerated().filter { lacking & (1 << $0.offset) != 0 }.map(\.element)
+    }
+
     private let requests: StandardAmounts
     private let extended: [(key: String, value: Int64)]
     private let cluster: ClusterState
@@ -23,10 +29,12 @@ struct ResourceFitFilter: Filter {
 
     func rejection(of node: NodeState) -> Rejection {
         let resources = self.cluster.resources[node.slot]
-        let lacking =
-            StandardResource.allCases.filter { !resources.has(self.requests, of: $0) }.map(\.rawValue)
-            + self.extended.filter { !node.has($0.value, of: $0.key) }.map(\.key)
-        let reasons = (resources.hasRoomForPod ? [] : ["Too many pods"]) + lacking.map { "Insufficient " + $0 }
+        var lacking = resources.hasRoomForPod ? 0 : 1
+        if !resources.has(self.requests, of: .cpu) { lacking |= 2 }
+        if !resources.has(self.requests, of: .memory) { lacking |= 4 }
+        if !resources.has(self.requests, of: .storage) { lacking |= 8 }
+        var reasons = Self.reasons[lacking]
+        for (name, amount) in self.extended where !node.has(amount, of: name) { reasons.append("Insufficient \(name)") }
         return Rejection(reasons, isFinal: false)
     }
 }

@@ -1,5 +1,6 @@
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Logging
 internal import Wire
 
 /// Nodes that exist only in an API server, in ten zones, and a namespace for pods on them.
@@ -14,10 +15,29 @@ struct HollowCluster: Sendable {
     let client: KubernetesClient
     let nodeCount: Int
 
+    /// Runs `body` with such a cluster on the API server of a kubeconfig, having made what is missing of it.
+    static func with<Value>(
+        nodes: Int,
+        kubeconfig: String,
+        logger: Logger,
+        _ body: (HollowCluster) async throws -> Value
+    ) async throws -> Value {
+        let configuration = try ClientConfiguration(ClientFlags.connection(kubeconfig), userAgent: "martlet-bench")
+        let cluster = HollowCluster(client: try KubernetesClient(configuration, logger: logger), nodeCount: nodes)
+        do {
+            try await cluster.prepare()
+            let value = try await body(cluster)
+            await cluster.client.shutdown()
+            return value
+        } catch {
+            await cluster.client.shutdown()
+            throw error
+        }
+    }
+
     static func nodeName(_ number: Int) -> String { "hollow-\(number)" }
 
-    /// Makes what is missing of it.
-    func prepare() async throws {
+    private func prepare() async throws {
         try await self.create(CoreV1.Namespace.self, ["metadata": ["name": .string(Self.namespace)]])
         try await self.create(CoreV1.ServiceAccount.self, ["metadata": Self.metadata("default")])
         try await self.create(
@@ -47,11 +67,12 @@ struct HollowCluster: Sendable {
     }
 
     func deletePods() async throws {
-        try await self.client.deleteCollection(
-            CoreV1.Pod.resource,
-            namespace: Self.namespace,
-            DeleteOptions(gracePeriodSeconds: 0)
-        )
+        // Side by side, which one request for the collection is not.
+        let names = try await self.client.list(CoreV1.Pod.self, namespace: Self.namespace).items.map(\.metadata.name)
+        try await self.forEach(names.count) { number in
+            let now = DeleteOptions(gracePeriodSeconds: 0)
+            try await self.client.delete(CoreV1.Pod.self, namespace: Self.namespace, name: names[number], now)
+        }
     }
 
     static func metadata(_ name: String, _ more: JSONObject = [:]) -> JSONValue {

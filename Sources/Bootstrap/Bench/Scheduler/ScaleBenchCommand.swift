@@ -28,17 +28,12 @@ struct ScaleBenchCommand: AsyncParsableCommand {
     func run() async throws {
         var logger = Logger(label: "bench")
         logger.logLevel = .error
-        try await APIBenchServer.with(port: self.port, logger: logger) { [logger] server in
-            let (kubeconfig, nodes) = (server.kubeconfig, self.nodes)
-            try await KubernetesClient.with(kubeconfig: kubeconfig, logger: logger) {
-                try await HollowCluster(client: $0, nodeCount: nodes).prepare()
-            }
-            let processes = [
-                ("API server and store", server.pid), ("scheduler", try server.startScheduler()),
-                ("controllers", try server.startControllers()),
-            ]
-            try await KubernetesClient.with(kubeconfig: kubeconfig, logger: logger) { client in
-                let cluster = HollowCluster(client: client, nodeCount: nodes)
+        try await APIBenchServer.with(port: self.port, logger: logger) { server in
+            try await HollowCluster.with(nodes: self.nodes, kubeconfig: server.kubeconfig, logger: logger) { cluster in
+                let processes = [
+                    ("API server and store", server.pid), ("scheduler", try server.startScheduler()),
+                    ("controllers", try server.startControllers()),
+                ]
                 let time = try await ContinuousClock().measure { try await self.rollOut(on: cluster) }
                 let pods = self.deployments * Int(Self.replicas)
                 Console().line("\(pods) pods on \(self.nodes) nodes available after \(time.seconds, decimals: 0) s")

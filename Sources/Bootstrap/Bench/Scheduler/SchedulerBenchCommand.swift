@@ -76,9 +76,7 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
         scheduler: Int32,
         logger: Logger
     ) async throws -> [Result] {
-        try await KubernetesClient.with(kubeconfig: kubeconfig, logger: logger) { client in
-            let cluster = HollowCluster(client: client, nodeCount: self.nodes)
-            try await cluster.prepare()
+        try await HollowCluster.with(nodes: self.nodes, kubeconfig: kubeconfig, logger: logger) { cluster in
             var results: [Result] = []
             for load in loads {
                 results.append(try await self.measure(load, on: cluster, scheduler: scheduler))
