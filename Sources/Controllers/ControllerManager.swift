@@ -53,34 +53,46 @@ package struct ControllerManager: Sendable {
     }
 
     private let configuration: Configuration
+    private var provider: ProviderClient?
 
     /// Makes the controllers; nothing runs yet.
     package init(_ configuration: Configuration) {
         self.configuration = configuration
     }
 
+    /// A manager for controllers that call a cloud provider.
+    init(_ configuration: Configuration, provider: ProviderClient) {
+        self.configuration = configuration
+        self.provider = provider
+    }
+
     /// Runs until cancelled.
     /// - Throws: `LeadershipLost` when another process has to take over.
     package func run() async throws {
-        guard let identity = self.configuration.leaderElectionIdentity else { return try await self.runControllers() }
+        try await self.lead("kube-controller-manager") { try self.controllers() }
+    }
+
+    /// Runs controllers while this process holds the lease of a name.
+    func lead(_ lease: String, controllers: @escaping @Sendable () throws -> [any Controller]) async throws {
+        guard let identity = self.configuration.leaderElectionIdentity else { return try await self.run(controllers()) }
         let elector = LeaderElector(
             client: self.configuration.client,
-            name: "kube-controller-manager",
+            name: lease,
             identity: identity,
             clock: self.configuration.clock,
             logger: self.configuration.logger
         )
-        try await elector.run { try await self.runControllers() }
+        try await elector.run { try await self.run(controllers()) }
     }
 
-    private func runControllers() async throws {
+    private func run(_ controllers: [any Controller]) async throws {
         let informers = SharedInformers(
             client: self.configuration.client,
             clock: self.configuration.clock,
             seed: self.configuration.seed,
             logger: self.configuration.logger
         )
-        let runs = try self.controllers().map { self.prepare($0, informers) }
+        let runs = controllers.map { self.prepare($0, informers) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (name, run) in runs { group.addPart(name) { await run() } }
             group.addPart("informers") { try await informers.run() }
@@ -152,6 +164,7 @@ package struct ControllerManager: Sendable {
             client: client,
             informers: informers,
             recorder: recorder,
+            provider: self.provider,
             clock: self.configuration.clock,
             logger: logger
         )
@@ -175,6 +188,8 @@ enum ControllerAccount {
         CertificateApprovalController.name: "certificate-controller",
         CertificateCleaner.name: "certificate-controller",
         CertificateSigningController.name: "certificate-controller",
+        CloudNodeController.name: "node-controller",
+        CloudNodeLifecycleController.name: "node-controller",
         DaemonSetController.name: "daemon-set-controller",
         EndpointSliceController.name: "endpointslice-controller",
         EndpointSliceMirroringController.name: "endpointslicemirroring-controller",
@@ -182,9 +197,11 @@ enum ControllerAccount {
         GarbageCollector.name: "generic-garbage-collector",
         JobOrphanController.name: "job-controller",
         NodeIPAMController.name: "node-controller",
+        NodeRouteController.name: "route-controller",
         PodGarbageController.name: "pod-garbage-collector",
         RootCAController.name: "root-ca-cert-publisher",
         ServiceAccountController.name: "service-account-controller",
+        ServiceLoadBalancerController.name: "service-controller",
         StaleDisruptionController.name: "disruption-controller",
         TaintEvictionController.name: "node-controller",
         VolumeBinderController.name: "persistent-volume-binder",

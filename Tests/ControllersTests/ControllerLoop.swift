@@ -11,7 +11,7 @@ protocol Loop {
     var stores: [(GroupVersionResource?, [ObjectIndex])] { get }
     mutating func changed(_ resource: GroupVersionResource, _ change: ObjectChange, _ world: World)
     /// Works on one key; nil when none is due.
-    mutating func step(_ world: World, now: Instant, answer: (APIRequest) -> Inquiry.Answer) -> Reconciliation?
+    mutating func step(_ world: World, now: Instant, answer: (Inquiry) -> Reconciliation) -> Reconciliation?
 }
 
 struct ControllerLoop<C: Controller>: Loop {
@@ -35,10 +35,14 @@ struct ControllerLoop<C: Controller>: Loop {
         }
     }
 
-    mutating func step(_ world: World, now: Instant, answer: (APIRequest) -> Inquiry.Answer) -> Reconciliation? {
+    mutating func step(_ world: World, now: Instant, answer: (Inquiry) -> Reconciliation) -> Reconciliation? {
         guard case .key(let key) = self.queue.next(now: now) else { return nil }
         var result = self.controller.reconcile(key, world, now: now)
-        while let inquiry = result.inquiry { result = inquiry.decide(inquiry.requests.map(answer)) }
+        while let inquiry = result.inquiry {
+            let events = result.events
+            result = answer(inquiry)
+            result.events = events + result.events
+        }
         if let moment = result.requeueAt { self.queue.add(key, at: moment) }
         self.queue.finish(key)
         return result

@@ -15,6 +15,8 @@ struct Simulation {
     var scales: [ObjectKey: AutoscalingV1.Scale] = [:]
     /// The answers of metrics APIs, by the request's path and query.
     var metrics: [String: JSONValue] = [:]
+    /// The cloud provider's answer to a request.
+    var provider: (Message) -> ProviderCall.Answer = { _ in .failure(ProviderCall.Failure("no provider")) }
     /// Whether the server lets an object be made, as admission decides it.
     var admits: @Sendable (Message, World) -> Bool = { _, _ in true }
     private(set) var now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
@@ -126,7 +128,16 @@ struct Simulation {
 
     // MARK: What a server does
 
-    private var answerer: (APIRequest) -> Inquiry.Answer {
+    private var answerer: (Inquiry) -> Reconciliation {
+        { [server = self.server, provider] inquiry in
+            switch inquiry {
+            case .api(let requests, let decide): decide(requests.map(server))
+            case .provider(let calls, let decide): decide(calls.map { provider($0.request) })
+            }
+        }
+    }
+
+    private var server: (APIRequest) -> Inquiry.Answer {
         { [scales, metrics] request in
             let key = ObjectKey(namespace: request.namespace ?? "", name: request.name ?? "")
             let answer = request.subresource == "scale" ? scales[key]?.underlying.jsonValue : metrics[request.path]

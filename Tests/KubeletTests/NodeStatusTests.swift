@@ -5,7 +5,7 @@ import Wire
 
 @testable import Kubelet
 
-/// What the node says of its runtime.
+/// What the node says of itself.
 struct NodeStatusTests {
     @Test func handlersAreToldAndKeptWhileTheRuntimeIsSilent() {
         var builder = NodeStatusBuilder(
@@ -36,5 +36,28 @@ struct NodeStatusTests {
         builder.handlers = nil
         let later = builder.status(previous: told, now: .init(nanosecondsSinceEpoch: 0))
         #expect(later.runtimeHandlers == [wanted])
+    }
+
+    @Test(arguments: [false, true]) func aCloudProviderHasTheLastWordOnAddresses(isDetected: Bool) {
+        var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
+        (configuration.hasCloudProvider, configuration.areNodeIPsDetected) = (true, isDetected)
+        let builder = NodeStatusBuilder(
+            configuration: configuration,
+            machine: MachineFacts(),
+            diskBytes: 0,
+            pressures: [],
+            runtimeProblem: nil,
+            runtimeVersion: "martlet://1",
+            images: [],
+            port: 10250
+        )
+        let (node, now) = (builder.node(), Instant(nanosecondsSinceEpoch: 0))
+        let taints = node.spec.taints.map { "\($0.key)=\($0.value):\($0.effect)" }
+        #expect(taints == ["node.cloudprovider.kubernetes.io/uninitialized=true:NoSchedule"])
+        #expect(node.metadata.annotations["alpha.kubernetes.io/provided-node-ip"] == (isDetected ? nil : "10.0.0.1"))
+        var status = builder.status(previous: CoreV1.NodeStatus(), now: now)
+        #expect(status.addresses.map(\.address) == (isDetected ? [] : ["10.0.0.1", "n"]))
+        status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("ExternalIP", "192.0.2.1") }]
+        #expect(builder.status(previous: status, now: now).addresses == status.addresses)
     }
 }

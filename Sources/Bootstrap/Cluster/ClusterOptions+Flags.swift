@@ -38,6 +38,7 @@ extension ClusterOptions {
             flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")
             flags["--skip-phases"] = self.skippedPhases.map(\.rawValue).sorted().joined(separator: ",")
         }
+        if self.hasCloudProvider { flags["--cloud-provider"] = "external" }
         if self.isWorker { flags["--worker"] = "true" }
         if self.hasStore { flags["--has-store"] = "true" }
         if self.isInKubeadmCluster { flags["--kubeadm-cluster"] = "true" }

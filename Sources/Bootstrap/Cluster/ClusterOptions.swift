@@ -61,6 +61,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var isWorker = false
     /// True if `nodeAddress` was given, and not detected.
     var isNodeAddressFixed = false
+    /// True if a cloud controller manager initializes the node.
+    var hasCloudProvider = false
     /// The pod network between nodes.
     var networkBackend = PodRouter.Backend.auto
     /// The node's pod CIDR, once the control plane has assigned it.

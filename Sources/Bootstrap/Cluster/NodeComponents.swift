@@ -138,6 +138,7 @@ struct NodeComponents: Sendable {
         configuration.podManifestPath = self.layout.manifests
         configuration.clusterDNS = [self.options.dnsServiceAddress]
         configuration.clusterDomain = self.options.domain
+        configuration.hasCloudProvider = self.options.hasCloudProvider
         configuration.port = self.options.kubeletPort
         configuration.cgroupRoot = "/" + self.options.cgroupName
         configuration.filtersAllCalls = self.options.seccompDefault

@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
@@ -71,7 +72,12 @@ struct NodeRegistration: Sendable {
         do {
             return try await self.client.get(name: self.options.nodeName)
         } catch let error as StatusError where error.isNotFound {
-            return try await self.client.create(CoreV1.Node { $0.metadata.name = self.options.nodeName })
+            var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
+            if self.options.hasCloudProvider {
+                // The kubelet finds the Node made, and may not taint it then.
+                node.awaitCloudProvider(providedIPs: self.detectedAddress ?? self.options.nodeAddress)
+            }
+            return try await self.client.create(node)
         }
     }
 
@@ -103,7 +109,11 @@ extension CoreV1.Node {
     var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil && self.mayLeave }
 
     /// False with taints of an administrator's, which a node could shed by being deleted and registering again.
-    var mayLeave: Bool { self.spec.taints.allSatisfy { $0.key.hasPrefix("node.kubernetes.io/") } }
+    var mayLeave: Bool {
+        self.spec.taints.allSatisfy { taint in
+            ["node.kubernetes.io/", "node.cloudprovider.kubernetes.io/"].contains { taint.key.hasPrefix($0) }
+        }
+    }
 }
 
 extension JSONValue {

@@ -69,6 +69,7 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "Preflight checks to ignore, separated by commas, or `all`.")
     var ignorePreflightErrors = ""
 
+    @OptionGroup var cloud: CloudProviderFlag
     @OptionGroup var features: FeatureGateFlags
 
     /// The flags as one value, checked.
@@ -124,6 +125,7 @@ struct ClusterFlags: ParsableArguments {
         options.kubeletPort = self.kubeletPort
         options.dnsPort = self.dnsPort
         options.domain = self.clusterDomain
+        options.hasCloudProvider = try self.cloud.isExternal()
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }

@@ -13,7 +13,7 @@ package struct MartletCommand: AsyncParsableCommand {
             StoreCommand.self,
             SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ServiceProxyCommand.self,
             DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
-            VersionCommand.self,
+            CloudControllerManagerCommand.self, CloudProviderCommand.self, VersionCommand.self,
         ]
     )
 

@@ -90,6 +90,7 @@ struct KubeadmConfiguration: Equatable {
         "InitConfiguration.localAPIEndpoint.advertiseAddress": "--node-ip",
         "InitConfiguration.localAPIEndpoint.bindPort": "--secure-port",
         "InitConfiguration.nodeRegistration.name": "--node-name",
+        "InitConfiguration.nodeRegistration.kubeletExtraArgs.cloud-provider": "--cloud-provider",
         "InitConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
         "InitConfiguration.skipPhases": "--skip-phases",
         "ClusterConfiguration.controlPlaneEndpoint": "--control-plane-endpoint",
@@ -108,6 +109,7 @@ struct KubeadmConfiguration: Equatable {
         "JoinConfiguration.controlPlane.certificateKey": "--certificate-key",
         "JoinConfiguration.controlPlane.localAPIEndpoint.advertiseAddress": "--node-ip",
         "JoinConfiguration.nodeRegistration.name": "--node-name",
+        "JoinConfiguration.nodeRegistration.kubeletExtraArgs.cloud-provider": "--cloud-provider",
         "JoinConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
     ]
 }

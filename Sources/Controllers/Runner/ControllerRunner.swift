@@ -17,6 +17,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
+    private let provider: ProviderClient?
     private let clock: any WallClock
     private let logger: Logger
     private let bell = Doorbell()
@@ -28,6 +29,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         client: KubernetesClient,
         informers: SharedInformers,
         recorder: EventRecorder,
+        provider: ProviderClient? = nil,
         clock: any WallClock,
         logger: Logger
     ) {
@@ -35,6 +37,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.informers = informers
         self.executor = WriteExecutor(client: client, informers: informers)
         self.recorder = recorder
+        self.provider = provider
         self.clock = clock
         self.logger = logger
         for watch in controller.watches {
@@ -88,7 +91,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private func work(on key: C.Key) async {
         let now = self.clock.now()
         let decision = await self.decide(key, now: now)
-        for event in decision.events { self.record(event) }
+        self.report(decision, on: key)
         do {
             try await self.execute(decision)
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
@@ -108,17 +111,37 @@ final class ControllerRunner<C: Controller>: Sendable {
         let controller = self.controller
         var decision = controller.withTurn { self.informers.withWorld { controller.reconcile(key, $0, now: now) } }
         while let inquiry = decision.inquiry {
+            self.report(decision, on: key)
+            decision = await self.answer(inquiry)
+        }
+        return decision
+    }
+
+    private func answer(_ inquiry: Inquiry) async -> Reconciliation {
+        switch inquiry {
+        case .api(let requests, let decide):
             var answers: [Inquiry.Answer] = []
-            for request in inquiry.requests {
+            for request in requests {
                 do {
                     answers.append(.success(try await self.executor.client.json(request)))
                 } catch {
                     answers.append(.failure(error))
                 }
             }
-            decision = inquiry.decide(answers)
+            return decide(answers)
+        case .provider(let calls, let decide):
+            // A call that was cancelled says nothing of the provider.
+            guard let answers = await self.provider?.answers(to: calls), !Task.isCancelled else {
+                return Reconciliation()
+            }
+            return decide(answers)
         }
-        return decision
+    }
+
+    private func report(_ decision: Reconciliation, on key: C.Key) {
+        for event in decision.events { self.record(event) }
+        guard let warning = decision.warning else { return }
+        self.logger.warning("reconcile failed", metadata: [LogKey.name: "\(key)", LogKey.error: "\(warning)"])
     }
 
     private func execute(_ decision: Reconciliation) async throws {

@@ -1,22 +1,23 @@
 package import KubernetesAPI
 package import KubernetesClient
 
-/// Reads that have to come before a decision, of what no informer holds: scales and metrics.
-package struct Inquiry: Sendable {
+/// Requests that have to come before a decision, for what no informer holds. Each case derives the reconciliation,
+/// which may inquire again, from the answers; they are in the order of the requests.
+package enum Inquiry: Sendable {
     /// The JSON of an answer, or the reason why there is none.
     package typealias Answer = Result<JSONValue, any Error>
 
-    /// The requests to send.
-    package var requests: [APIRequest]
-    /// Derives the reconciliation, which may inquire again, from the answers; they are in the order of `requests`.
-    package var decide: @Sendable (_ answers: [Answer]) -> Reconciliation
+    /// Reads from the API server: scales and metrics.
+    case api([APIRequest], decide: @Sendable ([Answer]) -> Reconciliation)
+    /// Calls to the cloud provider, made concurrently.
+    case provider([ProviderCall], decide: @Sendable ([ProviderCall.Answer]) -> Reconciliation)
 }
 
 extension Reconciliation {
     /// A decision that waits for the answers to requests.
     init(asking requests: [APIRequest], then decide: @escaping @Sendable ([Inquiry.Answer]) -> Reconciliation) {
         self.init()
-        self.inquiry = Inquiry(requests: requests, decide: decide)
+        self.inquiry = .api(requests, decide: decide)
     }
 }
 

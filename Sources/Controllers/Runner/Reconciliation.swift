@@ -8,7 +8,10 @@ package struct Reconciliation: Sendable {
     package var conclusion: (@Sendable (_ failure: String?) -> Write?)?
     /// Events to record regardless of the writes' outcome.
     package var events: [EventNote] = []
-    /// Reads to do first; if set, the reconciliation derived from them replaces the rest of this one.
+    /// A failure to log, of something that is no write.
+    package var warning: String?
+    /// Requests to send first; if set, the reconciliation derived from them replaces all of this one but its events
+    /// and its warning.
     package var inquiry: Inquiry?
     /// The time to requeue, even if nothing changes.
     package var requeueAt: Instant?

@@ -32,6 +32,11 @@ extension Kubelet {
         package var nodeTaints: [CoreV1.Taint] = []
         /// The cloud provider's ID for the machine; empty for none.
         package var providerID = ""
+        /// True with `--cloud-provider external`: a cloud controller manager initializes the node and keeps its
+        /// addresses.
+        package var hasCloudProvider = false
+        /// True if `nodeIPs` were detected and not given, so that they do not bind a cloud provider.
+        package var areNodeIPsDetected = false
         /// The port that tells anybody whether the kubelet lives; nil for none.
         package var healthzPort: Int?
         /// The address of that port.

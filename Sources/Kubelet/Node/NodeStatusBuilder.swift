@@ -33,12 +33,19 @@ struct NodeStatusBuilder {
         node.metadata.labels = self.labels
         node.metadata.annotations = Self.annotations
         node.spec.taints = self.configuration.nodeTaints
+        if self.configuration.hasCloudProvider { node.awaitCloudProvider(providedIPs: self.providedIPs) }
         node.spec.providerID = self.configuration.providerID
         return node
     }
 
     /// The attach-detach controller attaches volumes, not the kubelet.
     private static let annotations = ["volumes.kubernetes.io/controller-managed-attach-detach": "true"]
+
+    /// The addresses that a cloud provider must confirm; nil if it has the choice, or there is none.
+    private var providedIPs: String? {
+        let isBinding = self.configuration.hasCloudProvider && !self.configuration.areNodeIPsDetected
+        return isBinding ? self.configuration.nodeIPs.joined(separator: ",") : nil
+    }
 
     /// Labels of a new node.
     private var labels: [String: String] {
@@ -65,6 +72,7 @@ struct NodeStatusBuilder {
         var metadata = old
         metadata.labels.merge(own) { _, own in own }
         metadata.annotations.merge(Self.annotations) { _, own in own }
+        metadata.annotations[CoreV1.Node.providedIPAnnotation] = self.providedIPs
         return metadata
     }
 
@@ -79,9 +87,11 @@ struct NodeStatusBuilder {
             status.capacity[name] = Resource.Quantity(Quantity(Int64(amount.capacity)))
             status.allocatable[name] = Resource.Quantity(Quantity(Int64(amount.allocatable)))
         }
-        status.addresses =
-            self.configuration.nodeIPs.map { Self.address("InternalIP", $0) }
-            + [Self.address("Hostname", self.configuration.nodeName)]
+        if !self.configuration.hasCloudProvider || (previous.addresses.isEmpty && self.providedIPs != nil) {
+            status.addresses =
+                self.configuration.nodeIPs.map { Self.address("InternalIP", $0) }
+                + [Self.address("Hostname", self.configuration.nodeName)]
+        }
         status.daemonEndpoints.kubeletEndpoint.port = Int32(clamping: self.port)
         status.nodeInfo = self.info
         if let handlers = self.handlers { status.runtimeHandlers = handlers.map(Self.handler) }

@@ -84,6 +84,7 @@ struct KubeletCommand: AsyncParsableCommand {
             nodeIPs: [self.nodeIp ?? NodeAddress.detect()],
             runtimeSocketPath: socket.hasPrefix("unix://") ? String(socket.dropFirst(7)) : socket
         )
+        configuration.areNodeIPsDetected = self.nodeIp == nil
         configuration.rootDirectory = self.rootDir
         configuration.podManifestPath = self.podManifestPath
         configuration.clusterDNS = self.clusterDns.split(separator: ",").map(String.init)

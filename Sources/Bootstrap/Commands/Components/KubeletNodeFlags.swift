@@ -9,6 +9,7 @@ struct KubeletNodeFlags: ParsableArguments {
     @Option(help: "Labels of a new node, as key=value,key=value.") var nodeLabels = ""
     @Option(help: "Taints of a new node, as key=value:effect,key:effect.") var registerWithTaints = ""
     @Option(help: "The cloud provider's ID for this machine.") var providerId = ""
+    @OptionGroup var cloud: CloudProviderFlag
     @Option(help: "Maximum number of pods on the node.") var maxPods = 110
     @Option(help: "Port of the kubelet's healthz endpoint; 0 for none.") var healthzPort = 10248
     @Option(help: "Listen address for --healthz-port.") var healthzBindAddress = "127.0.0.1"
@@ -20,6 +21,7 @@ struct KubeletNodeFlags: ParsableArguments {
         configuration.nodeLabels = try Self.labels(self.nodeLabels)
         configuration.nodeTaints = try Self.taints(self.registerWithTaints)
         configuration.providerID = self.providerId
+        configuration.hasCloudProvider = try self.cloud.isExternal()
         configuration.maxPods = self.maxPods
         configuration.healthzPort = self.healthzPort == 0 ? nil : self.healthzPort
         configuration.healthzAddress = self.healthzBindAddress

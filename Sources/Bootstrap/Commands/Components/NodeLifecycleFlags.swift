@@ -43,7 +43,7 @@ struct NodeLifecycleFlags: ParsableArguments {
         configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
     }
 
-    private static func duration(_ text: String, flag: String) throws -> Duration {
+    static func duration(_ text: String, flag: String) throws -> Duration {
         guard let nanoseconds = DurationText.decode(text), nanoseconds > 0 else {
             throw BootstrapError(.badOption, "\(flag): \"\(text)\" must be a duration above zero, like 1m30s")
         }

@@ -1,0 +1,54 @@
+internal import RPC
+package import Wire
+
+/// A call to the cloud provider, as a controller asks for it in an `Inquiry`.
+package struct ProviderCall: Sendable {
+    /// A call that failed, or whose answer is invalid.
+    package struct Failure: Error, Hashable, CustomStringConvertible {
+        /// Characters of a provider's text that reach events and logs.
+        private static let lengthMax = 500
+
+        package let description: String
+
+        /// A failure with this text, on one line.
+        package init(_ text: String) {
+            let start = String(String.UnicodeScalarView(text.unicodeScalars.prefix(Self.lengthMax)))
+            self.description = start.split(whereSeparator: \.isNewline).joined(separator: " ")
+        }
+    }
+
+    /// The response, or the reason why there is none.
+    package typealias Answer = Result<Message, Failure>
+
+    /// The request, whose type tells the method.
+    package let request: Message
+    let send: @Sendable (GRPCClient, _ timeout: Duration) async throws -> Message
+
+    init<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) {
+        self.request = request.underlying
+        self.send = { try await $0.call(method, request, timeout: $1).underlying }
+    }
+}
+
+extension Reconciliation {
+    /// A decision that waits for the cloud provider's answers, which are in the order of the requests.
+    init<Request, Response>(
+        calling method: RPCMethod<Request, Response>,
+        each requests: [Request],
+        then decide: @escaping @Sendable ([Result<Response, ProviderCall.Failure>]) -> Reconciliation
+    ) {
+        self.init()
+        self.inquiry = .provider(requests.map { ProviderCall(method, $0) }) { answers in
+            decide(answers.map { $0.map(Response.init(underlying:)) })
+        }
+    }
+
+    /// A decision that waits for one answer of the cloud provider.
+    init<Request, Response>(
+        calling method: RPCMethod<Request, Response>,
+        _ request: Request,
+        then decide: @escaping @Sendable (Result<Response, ProviderCall.Failure>) -> Reconciliation
+    ) {
+        self.init(calling: method, each: [request]) { $0.first.map(decide) ?? Reconciliation() }
+    }
+}

@@ -1,0 +1,32 @@
+internal import RPC
+
+/// Sends calls to the cloud provider, each with a deadline.
+struct ProviderClient: Sendable {
+    /// Calls of one inquiry that are in flight at a time.
+    private static let concurrencyMax = 16
+
+    let rpc: GRPCClient
+    let timeout: Duration
+
+    func answer(to call: ProviderCall) async -> ProviderCall.Answer {
+        do {
+            return .success(try await call.send(self.rpc, self.timeout))
+        } catch {
+            let status = GRPCStatus(mapping: error)
+            return .failure(ProviderCall.Failure("rpc error: code = \(status.code.name) desc = \(status.message)"))
+        }
+    }
+
+    /// The answers in the order of the calls.
+    func answers(to calls: [ProviderCall]) async -> [ProviderCall.Answer] {
+        await withTaskGroup(of: (place: Int, answer: ProviderCall.Answer).self) { group in
+            var done: [(place: Int, answer: ProviderCall.Answer)] = []
+            for (place, call) in calls.enumerated() {
+                if place >= Self.concurrencyMax, let next = await group.next() { done.append(next) }
+                group.addTask { (place, await self.answer(to: call)) }
+            }
+            for await next in group { done.append(next) }
+            return done.sorted { $0.place < $1.place }.map(\.answer)
+        }
+    }
+}

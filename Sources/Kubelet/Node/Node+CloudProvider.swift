@@ -1,0 +1,16 @@
+package import KubernetesAPI
+internal import Wire
+
+extension CoreV1.Node {
+    /// The annotation that tells a cloud controller manager the kubelet's `--node-ip`.
+    static let providedIPAnnotation = "alpha.kubernetes.io/provided-node-ip"
+
+    /// Prepares a new node for a cloud controller manager: no pod is scheduled before that has initialized it.
+    /// - Parameter providedIPs: addresses that the provider must confirm, separated by commas.
+    package mutating func awaitCloudProvider(providedIPs: String?) {
+        let key = "node.cloudprovider.kubernetes.io/uninitialized"
+        self.spec.taints.removeAll { $0.key == key }
+        self.spec.taints.append(CoreV1.Taint { ($0.key, $0.value, $0.effect) = (key, "true", "NoSchedule") })
+        self.metadata.annotations[Self.providedIPAnnotation] = providedIPs
+    }
+}
