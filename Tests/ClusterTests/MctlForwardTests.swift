@@ -162,7 +162,7 @@ struct MctlForwardTests {
                 both tree/big default/pod:@/
                 both tree/sub/deep/text pod:@/plain --no-preserve
                 both tree/big two-pods:@/x
-                both tree/sub/deep/text pod:@/none/x
+                both tree/big pod:@/none/x
                 both nothing pod:@/x
                 diff <(list /k) <(list /m) && echo $tried; tried=
                 sums /m >sums

@@ -9,12 +9,15 @@ package struct RawConnection {
     private var received = ""
 
     /// Connects, runs `body` and closes.
+    /// - Parameter allowsHalfClosure: true to go on sending after the server's last byte.
     package static func open<Result>(
         _ endpoint: HTTPEndpoint,
+        allowsHalfClosure: Bool = false,
         _ body: (inout RawConnection) async throws -> Result
     ) async throws -> Result {
         guard case .tcp(let host, let port) = endpoint else { throw TransportError(.connectFailed, "connect") }
         let channel = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+            .channelOption(.allowRemoteHalfClosure, value: allowsHalfClosure)
             .connect(host: host, port: port) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     try NIOAsyncChannel<ByteBuffer, ByteBuffer>(wrappingChannelSynchronously: channel)

@@ -245,6 +245,24 @@ import TransportTestSupport
         }
     }
 
+    /// A reset in answer to late input would destroy what the client has not read yet.
+    @Test func anUpgradedConnectionLingersAtItsEnd() async throws {
+        try await TestServer.run { _, response in
+            try await response.sendHead(status: 101, headers: ["upgrade": "websocket"])
+            try await response.write(ByteBuffer(string: "status"))
+            try await response.finish()
+        } _: { (endpoint) async throws in
+            try await RawConnection.open(endpoint, allowsHalfClosure: true) { connection async throws in
+                try await connection.send(
+                    "GET / HTTP/1.1\r\nhost: x\r\nconnection: Upgrade\r\nupgrade: websocket\r\n\r\n"
+                )
+                #expect(try await connection.readToEnd().hasSuffix("status"))
+                // More than the kernel's buffers hold.
+                for _ in 0..<32 { try await connection.send([ByteBuffer(repeating: 0, count: 1 << 20)]) }
+            }
+        }
+    }
+
     @Test func tooManyConnectionsAreTurnedAway() async throws {
         var limits = HTTPLimits()
         limits.connectionsMax = 1

@@ -23,6 +23,33 @@ struct StreamingTests {
         }
     }
 
+    /// A server that has closed: a write fails, and only after that is its last word read.
+    private struct ClosedServer: ByteConnection {
+        private let last = BytePipe()
+
+        func read() async throws -> ByteBuffer? {
+            let bytes = await self.last.next()
+            for _ in 0..<1000 { await Task.yield() }
+            return bytes
+        }
+
+        func write(_ bytes: ByteBuffer) async throws {
+            self.last.append(ByteBuffer(string: "status"))
+            self.last.finish()
+            throw TransportError(.connectionLost, "write")
+        }
+
+        func finish() async {}
+    }
+
+    @Test(.timeLimit(.minutes(1))) func aRelayPassesOnTheLastWordOfAPeerThatTakesNoMore() async throws {
+        let (client, near) = End.pair()
+        try await client.write(ByteBuffer(string: "input"))
+        await relay(near, ClosedServer())
+        #expect(try await client.read() == ByteBuffer(string: "status"))
+        #expect(try await client.read() == nil)
+    }
+
     /// Several writers wait for one reader, and each goes on.
     @Test(.timeLimit(.minutes(1))) func allWritersOfAPipeGoOn() async {
         let pipe = BytePipe(bytesMax: 10)

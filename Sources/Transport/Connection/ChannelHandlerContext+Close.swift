@@ -4,20 +4,18 @@ internal import NIOSSL
 extension ChannelHandlerContext {
     /// The timeout for a peer to read pending data before its connection is closed.
     private static var patience: TimeAmount { .seconds(20) }
-    /// The duration of the lingering close, in which input is read and dropped so that no reset overtakes the last
-    /// response (RFC 9112 §9.6).
-    private static var linger: TimeAmount { .seconds(2) }
 
-    /// Closes the connection when `lastWrite` has left it: closing drops what has not. With `lingers` the peer is told
-    /// first and given a moment to stop sending.
-    func close(after lastWrite: EventLoopFuture<Void>, lingers: Bool = false) {
+    /// Closes the connection when `lastWrite` has left it: closing drops what has not.
+    /// - Parameter linger: the duration of a lingering close, in which input is read and dropped so that no reset
+    ///   overtakes the last bytes (RFC 9112 §9.6); nil for none.
+    func close(after lastWrite: EventLoopFuture<Void>, lingering linger: TimeAmount? = nil) {
         let channel = self.channel
         let timer = self.eventLoop.scheduleTask(in: Self.patience) { channel.close(promise: nil) }
         lastWrite.whenComplete { _ in
             timer.cancel()
-            guard lingers, channel.isActive else { return channel.close(promise: nil) }
+            guard let linger, channel.isActive else { return channel.close(promise: nil) }
             channel.close(mode: .output, promise: nil)
-            let end = channel.eventLoop.scheduleTask(in: Self.linger) { channel.close(promise: nil) }
+            let end = channel.eventLoop.scheduleTask(in: linger) { channel.close(promise: nil) }
             channel.closeFuture.whenComplete { _ in end.cancel() }
         }
     }

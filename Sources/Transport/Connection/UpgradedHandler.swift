@@ -7,6 +7,9 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
+    /// The longest lingering close. The peer ends it as soon as it has read everything, which may be a lot.
+    private static var linger: TimeAmount { .seconds(20) }
+
     private let exchange: Exchange
     private let mailbox: ExchangeMailbox
     private let windowBytes: Int
@@ -107,10 +110,20 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             case .end:
                 let promise = context.eventLoop.makePromise(of: Void.self)
                 context.writeAndFlush(self.wrapOutboundOut(ByteBuffer()), promise: promise)
-                context.close(after: promise.futureResult)
+                context.close(after: promise.futureResult, lingering: Self.linger)
+                promise.futureResult.assumeIsolated().whenSuccess { self.dropInput() }
             }
         }
         context.flush()
+    }
+
+    /// All is sent, and the exchange over. What the peer still sends is read and dropped: unread, it would be answered
+    /// by a reset, which destroys what the peer has not read yet.
+    private func dropInput() {
+        self.end()
+        self.uncreditedBytes = 0
+        self.holdsRead = false
+        self.context?.read()
     }
 
     /// The peer closed: what it sent before counts, what is written from here on fails.

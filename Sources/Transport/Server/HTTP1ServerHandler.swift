@@ -23,6 +23,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
 
     /// A body leaves in pieces of so many bytes, by which a slow peer is told from one that does not read.
     private static let pieceBytes = 64 * 1024
+    /// The duration of the lingering close after a response to a request that was not read to its end.
+    private static var linger: TimeAmount { .seconds(2) }
 
     private let server: ServerConnectionContext
     private let mailbox: ExchangeMailbox
@@ -112,7 +114,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         context.write(self.wrapOutboundOut(.head(head)), promise: nil)
         context.write(self.wrapOutboundOut(.body(.byteBuffer(ByteBuffer(string: text)))), promise: nil)
         context.writeAndFlush(self.wrapOutboundOut(.end(nil)), promise: promise)
-        context.close(after: promise.futureResult, lingers: true)
+        context.close(after: promise.futureResult, lingering: Self.linger)
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
@@ -372,7 +374,10 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         self.isClosing = true
         last.exchange.failInbound(TransportError(.streamReset, "request answered before its end"))
         guard let context = self.context else { return }
-        context.close(after: context.eventLoop.makeSucceededVoidFuture(), lingers: !last.isRequestOver)
+        context.close(
+            after: context.eventLoop.makeSucceededVoidFuture(),
+            lingering: last.isRequestOver ? nil : Self.linger
+        )
         self.resumeReading()
     }
 

@@ -19,10 +19,10 @@ package func relay(_ left: any ByteConnection, _ right: any ByteConnection) asyn
 }
 
 private func copy(_ source: any ByteConnection, _ sink: any ByteConnection) async {
-    do {
-        while let bytes = try await source.read() { try await sink.write(bytes) }
-    } catch {
-        // Either is broken: both end.
+    while let bytes = try? await source.read() {
+        // A peer that takes no more may have said its last word, such as an exit status. The other direction passes
+        // that on, and ends both.
+        try? await sink.write(bytes)
     }
     await sink.finish()
     await source.finish()
