@@ -177,4 +177,12 @@ struct CronJobTests {
         simulation.settle()
         #expect(self.jobs(simulation).isEmpty)
     }
+
+    @Test func midnightAfterTheShortDayIsNotMissed() throws {
+        // In Berlin summer time began on Sunday, 31 March 2024, at 01:00 UTC.
+        let schedule = try #require(CronSchedule("0 0 * * MON"))
+        let friday = Instant(nanosecondsSinceEpoch: 1_711_713_600 * 1_000_000_000)
+        let next = schedule.next(after: friday) { .seconds($0.secondsSinceEpoch < 1_711_846_800 ? 3600 : 7200) }
+        #expect(next.map { TimeText.encode(seconds: $0.secondsSinceEpoch) } == "2024-03-31T22:00:00Z")
+    }
 }

@@ -14,8 +14,9 @@ extension CronSchedule {
             while moment < end {
                 let time = CivilTime(secondsSinceEpoch: (moment + offset(moment)).secondsSinceEpoch)
                 if !months.values.contains(time.month) || !Self.includes(time, days: days, weekdays: weekdays) {
-                    // On to the next midnight.
-                    moment = moment + .seconds(86_400 - time.secondOfDay)
+                    // On to the next midnight, by way of the evening: the day on which summer time begins is short.
+                    let evening = 22 * 3600
+                    moment = moment + .seconds((time.secondOfDay < evening ? evening : 86_400) - time.secondOfDay)
                 } else if !hours.values.contains(time.hour) {
                     moment = moment + .seconds(3600 - time.secondOfDay % 3600)
                 } else if !minutes.values.contains(time.minute) {
