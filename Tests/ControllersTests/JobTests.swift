@@ -151,4 +151,23 @@ struct JobTests {
         #expect(simulation.world.get(BatchV1.Job.self, self.key) == nil)
         #expect(simulation.world.list(CoreV1.Pod.self).isEmpty)
     }
+
+    @Test func aThousandJobsFailAtOnce() {
+        var simulation = Simulation([JobController()])
+        for name in (0..<1000).map({ "work-\($0)" }) {
+            simulation.create(
+                self.job {
+                    ($0.metadata.name, $0.spec.backoffLimit) = (name, 0)
+                    $0.spec.selector?.matchLabels = ["job": name]
+                    $0.spec.template.metadata.labels = ["job": name]
+                }
+            )
+        }
+        simulation.settle()
+        self.end(&simulation, "Failed", exitCode: 1)
+        let jobs = simulation.world.list(BatchV1.Job.self).map(\.status)
+        #expect(jobs.count { $0.failed == 1 && $0.conditions.last?.type == "Failed" } == 1000)
+        #expect(simulation.events.count { $0.hasPrefix("BackoffLimitExceeded") } == 1000)
+        #expect(simulation.world.list(CoreV1.Pod.self).count(where: \.metadata.finalizers.isEmpty) == 1000)
+    }
 }

@@ -108,4 +108,21 @@ struct ReplicaSetTests {
         #expect(simulation.world.get(AppsV1.Deployment.self, self.key)?.status.readyReplicas == 2)
         #expect(failure(simulation) == nil)
     }
+
+    @Test func setsWithOverlappingSelectorsKeepTheirOwnPods() {
+        var simulation = Simulation([ReplicaSetController()])
+        for (name, replicas) in [("a", 2), ("b", 3)] as [(String, Int32)] {
+            simulation.create(
+                AppsV1.ReplicaSet {
+                    ($0.metadata.namespace, $0.metadata.name, $0.spec.replicas) = ("default", name, replicas)
+                    $0.spec.selector = MetaV1.LabelSelector { $0.matchLabels = ["app": "same"] }
+                    $0.spec.template.metadata.labels = ["app": "same"]
+                }
+            )
+        }
+        simulation.run()
+        let owners = simulation.world.list(CoreV1.Pod.self).flatMap(\.metadata.ownerReferences).map(\.name)
+        #expect(owners == ["a", "a", "b", "b", "b"])
+        #expect(simulation.events.count == 5)
+    }
 }

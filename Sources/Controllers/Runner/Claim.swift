@@ -25,7 +25,11 @@ struct Claim<Dependent: TypedMessage> {
     ) {
         self.finalizer = finalizer
         let metadata = owner.objectMeta
-        for object in world.list(Dependent.self, namespace: metadata.namespace) {
+        // By indexes, so that a thousand owners in one namespace do not each read the pods of all others.
+        let controlled = world.list(Dependent.self, by: .owner, metadata.uid).filter {
+            $0.objectMeta.namespace == metadata.namespace && $0.objectMeta.controllerReference != nil
+        }
+        for object in controlled + world.list(Dependent.self, by: .orphan, metadata.namespace) {
             let objectMeta = object.objectMeta
             let isMatch = selector.matches(objectMeta.labels) && isEligible(object)
             if let reference = objectMeta.controllerReference {
@@ -63,5 +67,13 @@ struct Claim<Dependent: TypedMessage> {
         var changes: JSONObject = ["ownerReferences": .array(metadata.ownerReferences.map(\.underlying.jsonValue))]
         if self.finalizer != nil { changes["finalizers"] = .array(metadata.finalizers.map { .string($0) }) }
         return .patchMetadata(metadata, in: Dependent.resource, changes)
+    }
+}
+
+extension ObjectIndex {
+    /// Objects without a controller, by namespace.
+    static let orphan = ObjectIndex("orphan") { message in
+        let metadata: MetaV1.ObjectMeta = message[1]
+        return metadata.controllerReference == nil ? [metadata.namespace] : []
     }
 }

@@ -58,7 +58,7 @@ extension Watch where Key == ObjectKey {
         of owner: Owner.Type,
         selector: @escaping @Sendable (Owner) -> MetaV1.LabelSelector?
     ) -> Watch {
-        Watch(T.resource, indexes: [.owner]) { change, world in
+        Watch(T.resource, indexes: [.owner, .orphan]) { change, world in
             var keys: Set<ObjectKey> = []
             for object in [change.old, change.new].compactMap({ $0 }) {
                 let metadata: MetaV1.ObjectMeta = object[1]
