@@ -150,4 +150,19 @@ struct HorizontalAutoscalingTests {
         var workload = try Workload(replicas: replicas)
         #expect(workload.replicas() == expected)
     }
+
+    @Test func aQueueScalesFromZeroAndBack() throws {
+        var workload = try Workload(replicas: 0, metrics: "\(Self.cpu), \(Self.queue)", behavior: Self.atOnce)
+        workload.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, Self.key) { $0.spec.minReplicas = 0 }
+        #expect(workload.replicas() == 0)
+        workload.simulation.metrics[Self.queuePath] = ["items": [["value": "25"]]]
+        #expect(workload.replicas() == 3)
+        // The pods' CPU is unknown, and might speak against fewer.
+        workload.simulation.metrics[Self.queuePath] = ["items": [["value": "0"]]]
+        #expect(workload.replicas() == 3)
+        workload.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, Self.key) {
+            $0.spec.metrics.removeFirst()
+        }
+        #expect(workload.replicas() == 0)
+    }
 }

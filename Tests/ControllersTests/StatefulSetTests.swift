@@ -181,4 +181,65 @@ struct StatefulSetTests {
         #expect(revision.metadata.name == "db-\(hash)")
         #expect(revision.metadata.labels.count == 2)
     }
+
+    @Test(
+        arguments: [
+            ("OrderedReady", IntStr.IntOrString(2), [2, 4, 4]), ("Parallel", IntStr.IntOrString("79%"), [3, 4, 4]),
+            ("Parallel", IntStr.IntOrString("1%"), [1, 2, 3]),
+        ]
+    )
+    func maxUnavailablePodsAreReplacedTogether(policy: String, most: IntStr.IntOrString, replaced: [Int]) {
+        var simulation = self.simulation(
+            self.set {
+                ($0.spec.replicas, $0.spec.podManagementPolicy) = (5, policy)
+                $0.spec.updateStrategy.rollingUpdate = .init { ($0.partition, $0.maxUnavailable) = (1, most) }
+            }
+        )
+        simulation.run()
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.template.spec.containers[0].image = "db:2" }
+        var counts: [Int] = []
+        while counts.count < replaced.count {
+            simulation.settle()
+            counts.append(5 - self.images(simulation).count { $0 == "db:1" })
+            // An ordered set makes the successors one after the other.
+            while self.names(simulation).count < 5 {
+                simulation.startPods()
+                simulation.settle()
+            }
+            simulation.startPods()
+        }
+        #expect(counts == replaced)
+        simulation.run()
+        #expect(self.images(simulation) == ["db:1", "db:2", "db:2", "db:2", "db:2"])
+    }
+
+    @Test func ordinalsBeginWhereTheyAreTold() {
+        var simulation = self.simulation(self.set())
+        simulation.run()
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.ordinals = .init { $0.start = 2 } }
+        simulation.run()
+        #expect(self.names(simulation) == ["db-2", "db-3", "db-4"])
+    }
+
+    @Test func aPendingPodGetsItsClaimAndLabelBack() {
+        var simulation = self.simulation(whenScaled: "Retain", whenDeleted: "Retain")
+        let (pod, claim) = (
+            ObjectKey(namespace: "default", name: "db-1"), ObjectKey(namespace: "default", name: "data-db-1")
+        )
+        let label = "statefulset.kubernetes.io/pod-name"
+        simulation.change(CoreV1.Pod.self, pod) { ($0.status.phase, $0.metadata.labels[label]) = ("Pending", nil) }
+        simulation.delete(CoreV1.PersistentVolumeClaim.resource, claim)
+        simulation.settle()
+        #expect(simulation.world.get(CoreV1.Pod.self, pod)?.metadata.labels[label] == "db-1")
+        #expect(simulation.world.get(CoreV1.PersistentVolumeClaim.self, claim) != nil)
+        #expect(simulation.events.last == "SuccessfulCreate: create Claim data-db-1 Pod db-1 in StatefulSet db success")
+    }
+
+    @Test func billionsOfRefusedPodsLeaveAStatus() {
+        var simulation = Simulation([StatefulSetController()])
+        simulation.admits = { object, _ in object.schema != CoreV1.Pod.schema }
+        simulation.create(self.set { ($0.spec.replicas, $0.spec.podManagementPolicy) = (.max, "Parallel") })
+        simulation.settle()
+        #expect(simulation.world.get(AppsV1.StatefulSet.self, self.key)?.status.observedGeneration == 1)
+    }
 }

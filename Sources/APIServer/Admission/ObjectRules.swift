@@ -10,8 +10,8 @@ enum ObjectRules {
     }
 
     /// - Throws: `Invalid` with all that is wrong with a new object.
-    static func validateCreate(_ object: Message, _ call: ResourceCall) throws {
-        var errors = Validation.create(object, call.codec.definition)
+    static func validateCreate(_ object: Message, _ call: ResourceCall, features: FeatureGates) throws {
+        var errors = Validation.create(object, call.codec.definition, features: features)
         // After what concerns the metadata, as the fields stand.
         let place = errors.firstIndex { !$0.field.description.hasPrefix("metadata") } ?? errors.endIndex
         errors.insert(contentsOf: SigningRequestContent.requestErrors(object), at: place)
@@ -20,9 +20,17 @@ enum ObjectRules {
     }
 
     /// - Throws: `Invalid` with all that is wrong with a change.
-    static func validateUpdate(_ object: Message, from old: Message, _ call: ResourceCall) throws {
+    static func validateUpdate(_ object: Message, from old: Message, _ call: ResourceCall, features: FeatureGates)
+        throws
+    {
         let errors =
-            Validation.update(object, from: old, call.codec.definition, subresource: call.subresource)
+            Validation.update(
+                object,
+                from: old,
+                call.codec.definition,
+                subresource: call.subresource,
+                features: features
+            )
             + Validation.versionErrors(object, from: old, served: call.definition)
             + SigningRequestContent.certificateErrors(object)
         try Self.refuse(object, of: call.codec.definition, for: errors)

@@ -107,7 +107,7 @@ struct DaemonPlan {
         let current = self.wanted.compactMap(self.current)
         status.desiredNumberScheduled = Int32(self.wanted.count)
         status.currentNumberScheduled = Int32(current.count)
-        status.numberMisscheduled = Int32(self.pods.count { !self.wanted.contains($0.key) && !$0.key.isEmpty })
+        status.numberMisscheduled = Int32(Set(self.pods.keys).subtracting(self.wanted + [""]).count)
         status.numberReady = Int32(current.count(where: \.isReady))
         status.numberAvailable = Int32(self.wanted.count(where: self.isAvailable))
         status.numberUnavailable = status.desiredNumberScheduled - status.numberAvailable

@@ -64,8 +64,10 @@ package struct DaemonSetController: Controller {
         if result.writes.isEmpty { result.writes = plan.updates }
         var updated = set
         updated.status = plan.status
-        if updated.status != set.status { result.writes.append(.updateStatus(updated).tolerating(.notFound)) }
-        if result.writes.isEmpty {
+        if updated.status != set.status {
+            // Also after a pod that is refused, as by a quota.
+            result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
+        } else if result.writes.isEmpty {
             let inUse = Set(claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] })
             result.writes = history.cleanUp(limit: set.spec.revisionHistoryLimit, inUse: inUse)
         }

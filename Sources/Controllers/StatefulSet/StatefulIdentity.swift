@@ -14,6 +14,11 @@ struct StatefulIdentity {
 
     var podName: String { "\(self.set.metadata.name)-\(self.number)" }
 
+    /// The labels by which a Service selects this one pod.
+    var labels: [String: String] {
+        ["statefulset.kubernetes.io/pod-name": self.podName, "apps.kubernetes.io/pod-index": String(self.number)]
+    }
+
     /// The claims for the pod's own volumes. They outlive the pod, and nobody owns them.
     var claims: [CoreV1.PersistentVolumeClaim] {
         self.set.spec.volumeClaimTemplates.map { template in
@@ -30,8 +35,7 @@ struct StatefulIdentity {
     func pod(template: CoreV1.PodTemplateSpec, revision: String) -> CoreV1.Pod {
         var pod = CoreV1.Pod(template: template, owner: self.set, namePrefix: "")
         pod.metadata.name = self.podName
-        pod.metadata.labels["statefulset.kubernetes.io/pod-name"] = self.podName
-        pod.metadata.labels["apps.kubernetes.io/pod-index"] = String(self.number)
+        pod.metadata.labels.merge(self.labels) { _, own in own }
         pod.metadata.labels[RevisionHistory.hashLabel] = revision
         pod.spec.hostname = self.podName
         pod.spec.subdomain = self.set.spec.serviceName

@@ -5,6 +5,9 @@ internal import Wire
 
 /// A stateful set's pods by their numbers, and the next step towards those that are wanted.
 struct StatefulPods {
+    /// Writes for wanted pods at a time; the rest follows.
+    private static let burstMax = 500
+
     private let set: AppsV1.StatefulSet
     private let history: RevisionHistory
     private let now: Instant
@@ -41,6 +44,7 @@ struct StatefulPods {
     func step(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
         var writes: [Write] = []
         for number in self.wanted {
+            guard writes.count < Self.burstMax else { return writes }
             guard let pod = self.pods[number] else {
                 writes += self.create(number, claim)
                 if self.isOrdered { return writes }
@@ -49,9 +53,11 @@ struct StatefulPods {
             if pod.isTerminated, pod.metadata.deletionTimestamp == nil {
                 writes.append(self.delete(pod))
                 if self.isOrdered { return writes }
-            } else if self.isOrdered, !self.isAvailable(pod) {
-                return writes
+                continue
             }
+            // A claim that is deleted before its pod runs would keep the pod Pending forever.
+            if pod.isActive, pod.status.phase == "Pending" { writes += self.createClaims(number, claim) }
+            if self.isOrdered, !self.isAvailable(pod) { return writes }
         }
         let condemned = self.pods.keys.filter { !self.wanted.contains($0) }.sorted(by: >)
         for number in condemned {
@@ -65,6 +71,9 @@ struct StatefulPods {
     /// Replaces the pod with the highest number whose template is old; the next follows when its successor is there.
     private func update() -> [Write] {
         guard self.set.spec.updateStrategy.type != "OnDelete" else { return [] }
+        if let most = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable {
+            return self.update(maxUnavailable: max(1, most.scaled(of: self.wanted.count, roundUp: false) ?? 1))
+        }
         for number in self.wanted.reversed() where number >= self.wanted.lowerBound + self.partition {
             guard let pod = self.pods[number] else { return [] }
             if self.revision(of: pod) != self.updateRevision {
@@ -73,6 +82,35 @@ struct StatefulPods {
             if !self.isAvailable(pod) { return [] }
         }
         return []
+    }
+
+    /// Replaces as many pods from the end as may be unavailable. One that is so already costs nothing, so that an
+    /// update can mend a broken one.
+    private func update(maxUnavailable: Int) -> [Write] {
+        let pods = self.pods.filter { self.wanted.contains($0.key) }.sorted { $0.key > $1.key }
+        var budget = maxUnavailable - (self.wanted.count - pods.count { self.isAvailable($0.value) })
+        var writes: [Write] = []
+        for (number, pod) in pods where number >= self.wanted.lowerBound + self.partition {
+            guard self.revision(of: pod) != self.updateRevision, !pod.metadata.isDeleting else { continue }
+            if self.isAvailable(pod) {
+                guard budget > 0 else { break }
+                budget -= 1
+            }
+            writes.append(self.delete(pod))
+        }
+        return writes
+    }
+
+    /// Gives pods that were adopted or edited the labels of their identity.
+    var relabelings: [Write] {
+        self.pods.sorted { $0.key < $1.key }.compactMap { number, pod in
+            let present = pod.metadata.labels
+            let missing = StatefulIdentity(self.set, number: number).labels.filter { present[$0.key] != $0.value }
+            guard pod.isActive, !missing.isEmpty else { return nil }
+            var labels: JSONObject = [:]
+            for (name, value) in missing.sorted(by: { $0.key < $1.key }) { labels[name] = .string(value) }
+            return .patchMetadata(pod.metadata, in: CoreV1.Pod.resource, ["labels": .object(labels)])
+        }
     }
 
     /// Gives the pods' claims the owners that they are to go with. Those of pods that are too many have them before the
@@ -144,10 +182,31 @@ struct StatefulPods {
             message: "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) failed error: ",
             suffix: .error
         )
-        let claims = identity.claims.filter { claim(ObjectKey($0.metadata)) == nil }
         let pod = identity.pod(template: template, revision: revision)
-        return claims.map { .create($0).tolerating(.alreadyExists) }
+        return self.createClaims(number, claim)
             + [.create(pod, onSuccess: event, onFailure: failure).tolerating(.alreadyExists)]
+    }
+
+    private func createClaims(_ number: Int, _ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
+        let identity = StatefulIdentity(self.set, number: number)
+        let pod = "Pod \(identity.podName) in StatefulSet \(self.set.metadata.name)"
+        return identity.claims.filter { claim(ObjectKey($0.metadata)) == nil }.map { missing in
+            let action = "create Claim \(missing.metadata.name)"
+            let event = EventNote(
+                object: self.set,
+                type: .normal,
+                reason: "SuccessfulCreate",
+                message: "\(action) \(pod) success"
+            )
+            let failure = EventNote(
+                object: self.set,
+                type: .warning,
+                reason: "FailedCreate",
+                message: "\(action) for \(pod) failed error: ",
+                suffix: .error
+            )
+            return .create(missing, onSuccess: event, onFailure: failure).tolerating(.alreadyExists)
+        }
     }
 
     private func delete(_ pod: CoreV1.Pod) -> Write {

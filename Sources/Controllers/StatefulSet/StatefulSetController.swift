@@ -55,12 +55,14 @@ package struct StatefulSetController: Controller {
             return result
         }
         let pods = StatefulPods(set: set, history: history, pods: claim.owned, now: now)
-        result.writes = pods.retain { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
+        result.writes = pods.relabelings + pods.retain { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
         result.writes += pods.step { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
         var updated = set
         updated.status = pods.status
-        if updated.status != set.status { result.writes.append(.updateStatus(updated).tolerating(.notFound)) }
-        if result.writes.isEmpty {
+        if updated.status != set.status {
+            // Also after a pod that is refused, as by a quota.
+            result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
+        } else if result.writes.isEmpty {
             let pods = claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] }
             let hashes = (pods + [set.status.currentRevision]).map { String($0.dropFirst(set.metadata.name.count + 1)) }
             result.writes = history.cleanUp(limit: set.spec.revisionHistoryLimit, inUse: Set(hashes))

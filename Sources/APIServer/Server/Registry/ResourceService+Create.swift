@@ -60,7 +60,7 @@ extension ResourceService {
         ObjectPreparation.create(&attributes.object, self.features)
         do {
             try await self.admission.complete(&attributes)
-            try ObjectRules.validateCreate(attributes.object, call)
+            try ObjectRules.validateCreate(attributes.object, call, features: self.features)
             attributes.warnOfObject()
             try await self.admission.validate(&attributes)
             return try await self.objects(of: call).create(attributes.object, isDryRun: attributes.isDryRun)

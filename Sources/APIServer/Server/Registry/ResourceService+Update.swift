@@ -128,7 +128,7 @@ extension ResourceService {
         {
             attributes.object.objectMeta.generation = old.objectMeta.generation + 1
         }
-        try ObjectRules.validateUpdate(attributes.object, from: old, call)
+        try ObjectRules.validateUpdate(attributes.object, from: old, call, features: self.features)
         attributes.warnOfObject()
         try await admission.validate(&attributes)
         if Self.isReadyToGo(attributes.object) { return .delete }
