@@ -104,7 +104,7 @@ package struct ControllerManager: Sendable {
             ClusterRoleAggregationController(), AccountTokenController(),
             CertificateApprovalController(), CertificateCleaner(),
             AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
-            HorizontalPodAutoscalerController(),
+            HorizontalPodAutoscalerController(), NodeTTLController(), LegacyTokenCleaner(),
         ]
         if let authority = self.configuration.signingAuthority {
             controllers.append(CertificateSigningController(authority: authority))

@@ -123,6 +123,16 @@ struct TokenTests {
             let text = String(decoding: token, as: UTF8.self)
             let bot = try await self.whoAmI(server, text)
             #expect(bot["status.userInfo.username"] == "system:serviceaccount:default:bot")
+            let labels = try await server.send("GET", core + "/secrets/t")["metadata.labels"]
+            #expect(labels?["kubernetes.io/legacy-token-last-used"]?.string?.count == "2024-01-31".count)
+            let tracking =
+                "/api/v1/namespaces/kube-system/configmaps/kube-apiserver-legacy-service-account-token-tracking"
+            #expect(try await server.send("GET", tracking)["data.since"] != nil)
+            for (date, status) in [(#""2024-01-31""#, 401), ("null", 201)] {
+                let patch = #"{"metadata":{"labels":{"kubernetes.io/legacy-token-invalid-since":\#(date)}}}"#
+                _ = try await server.mergePatch(core + "/secrets/t", patch)
+                #expect(try await self.whoAmI(server, text).status == status)
+            }
             _ = try await server.send("DELETE", core + "/secrets/t")
             #expect(try await self.whoAmI(server, text).status == 401)
         }

@@ -69,6 +69,11 @@ struct AccountTokens: TokenVerifier {
         guard let secret = try await self.stored.find(CoreV1.Secret.self, namespace: claims.namespace, name: name),
             secret.metadata.deletionTimestamp == nil, SameText.isSame(secret.data["token"] ?? [], Array(token.utf8))
         else { throw StatusError.unauthorized() }
+        // Also a use that is refused keeps the token from being deleted.
+        await LegacyTokenTracking.noteUse(of: secret, in: self.stored)
+        guard secret.metadata.labels[LegacyTokenTracking.invalidSinceLabel, default: ""].isEmpty else {
+            throw StatusError.unauthorized()
+        }
         return Authentication(
             user: User(name: claims.username, uid: claims.serviceAccount.uid, groups: claims.groups),
             audiences: meant

@@ -85,6 +85,7 @@ struct ClusterBootstrap: Sendable {
             try await self.service.ensure(CoreV1.Namespace { $0.metadata.name = name })
         }
         try await self.extensionAuthentication().publish()
+        try await self.service.ensure(LegacyTokenTracking.configMap(since: self.service.clock.now()))
         for priorityClass in SystemPriorityClass.all { try await self.service.ensure(priorityClass) }
     }
 }
