@@ -151,6 +151,11 @@ package final class APIServer: Sendable {
             flow: flow,
             counts: counts,
             aggregated: aggregator?.endpoint,
+            customMetrics: CustomMetricsEndpoint(
+                stored: stored,
+                services: aggregator?.services,
+                scraper: PodScraper(clock: clock, logger: logger)
+            ),
             resources: ResourceEndpoint(service: service, subresources: subresources),
             discovery: DiscoveryEndpoint(
                 catalog: catalog,

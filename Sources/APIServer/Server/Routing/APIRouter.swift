@@ -12,6 +12,7 @@ struct APIRouter: Sendable {
     let counts: ObjectCounts
     /// Nil when registrations of other servers are not served.
     let aggregated: AggregatedEndpoint?
+    let customMetrics: CustomMetricsEndpoint
     let resources: ResourceEndpoint
     let discovery: DiscoveryEndpoint
     let health: HealthEndpoint
@@ -92,7 +93,9 @@ struct APIRouter: Sendable {
         if request.info.isResourceRequest {
             let info = request.info
             let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
-            guard self.resources.service.resources.resource(name) != nil else { return try Self.missing(info) }
+            guard self.resources.service.resources.resource(name) != nil else {
+                return try await self.customMetrics.respond(request) ?? Self.missing(info)
+            }
             return try await self.resources.respond(request)
         }
         if let response = try await self.health.respond(request) { return response }
@@ -100,7 +103,7 @@ struct APIRouter: Sendable {
         if let response = try await self.discovery.respond(request) { return response }
         if let response = self.issuer.respond(request) { return response }
         if let response = self.metrics.respond(request) { return response }
-        return try Self.missing(request.info)
+        return try await self.customMetrics.respond(request) ?? Self.missing(request.info)
     }
 
     /// Below the paths of Kubernetes' own groups a `Status` says that nothing is there; elsewhere a text does.

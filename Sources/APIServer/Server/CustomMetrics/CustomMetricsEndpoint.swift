@@ -1,0 +1,116 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The custom metrics API (`custom.metrics.k8s.io`) over the Prometheus endpoints of pods.
+///
+/// It has no APIService and is not among the discovered groups, so that the manifests and charts of other adapters
+/// install as on any cluster; once one of them is registered, this one answers no more.
+struct CustomMetricsEndpoint: Sendable {
+    private static let group = "custom.metrics.k8s.io"
+    private static let apiVersion = "\(Self.group)/v1beta1"
+    private static let kind = "MetricValueList"
+
+    let stored: StoredObjects
+    /// Nil when registrations of other servers are not served.
+    let services: APIServices?
+    let scraper: PodScraper
+
+    /// Nil for requests that are not this API's.
+    func respond(_ request: ServerRequest) async throws -> ServerResponse? {
+        let info = request.info
+        let isDiscovery = info.path == "/apis/\(Self.apiVersion)"
+        guard isDiscovery || (info.group == Self.group && info.version == "v1beta1"),
+            !(self.services?.remote ?? []).contains(where: { $0.service.spec.group == Self.group })
+        else { return nil }
+        guard request.method == "GET", info.verb != "watch" else { throw StatusError.methodNotAllowed }
+        if isDiscovery { return ServerResponse(contentType: "application/json", bytes: Self.resources.encoded) }
+        guard !info.namespace.isEmpty, !info.subresource.isEmpty, info.remainder.isEmpty else {
+            throw StatusError.unknownPath
+        }
+        let query = PodScraper.Query(
+            name: info.subresource,
+            selector: try Self.selector("metricLabelSelector", request)
+        )
+        let items: [JSONValue] =
+            switch info.resource {
+            case "pods": try await self.pods(query, request)
+            case "services": try await self.service(query, info)
+            default: []
+            }
+        guard !items.isEmpty else {
+            let object = info.name == "*" ? info.resource : "\(info.resource) \(info.name)"
+            throw StatusError(.notFound, "the server could not find the metric \(query.name) for \(object)")
+        }
+        let list: JSONValue = [
+            "kind": .string(Self.kind), "apiVersion": .string(Self.apiVersion), "metadata": [:], "items": .array(items),
+        ]
+        return ServerResponse(contentType: "application/json", bytes: list.encoded)
+    }
+
+    /// Metrics are not listed: that would take a scrape of every pod.
+    private static var resources: JSONValue {
+        let resources = ["pods/*", "services/*"].map { name -> JSONValue in
+            [
+                "name": .string(name), "singularName": "", "namespaced": true, "kind": .string(Self.kind),
+                "verbs": ["get"],
+            ]
+        }
+        return [
+            "kind": "APIResourceList", "apiVersion": "v1", "groupVersion": .string(Self.apiVersion),
+            "resources": .array(resources),
+        ]
+    }
+
+    private func pods(_ query: PodScraper.Query, _ request: ServerRequest) async throws -> [JSONValue] {
+        let (info, selector) = (request.info, try Self.selector("labelSelector", request))
+        let pods = try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace).filter { pod in
+            info.name == "*" ? selector.matches(pod.metadata.labels) : pod.metadata.name == info.name
+        }
+        return try await self.scraper.measure(query, of: pods).sorted { $0.key < $1.key }.map {
+            self.item($0.value, of: ("Pod", $0.key), info)
+        }
+    }
+
+    /// A Service's value is the sum of its pods'. Its selector finds them: Endpoints may name any address.
+    private func service(_ query: PodScraper.Query, _ info: RequestInfo) async throws -> [JSONValue] {
+        guard let service = try await self.stored.find(CoreV1.Service.self, namespace: info.namespace, name: info.name),
+            let selector = try? LabelSelector(matchLabels: service.spec.selector), !selector.isEverything
+        else { return [] }
+        let pods = try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace)
+        let parts = try await self.scraper.measure(query, of: pods.filter { selector.matches($0.metadata.labels) })
+            .values
+        let sum = PodScraper.Measurement(
+            value: parts.map(\.value).reduce(0, +),
+            window: parts.compactMap(\.window).max()
+        )
+        return parts.isEmpty ? [] : [self.item(sum, of: ("Service", info.name), info)]
+    }
+
+    private func item(
+        _ measurement: PodScraper.Measurement,
+        of object: (kind: String, name: String),
+        _ info: RequestInfo
+    ) -> JSONValue {
+        let thousandths = Int64(exactly: (measurement.value * 1000).rounded()) ?? (measurement.value < 0 ? -.max : .max)
+        var item: JSONObject = [
+            "describedObject": [
+                "kind": .string(object.kind), "namespace": .string(info.namespace), "name": .string(object.name),
+                "apiVersion": "/v1",
+            ],
+            "metricName": .string(info.subresource),
+            "timestamp": .string(TimeText.encode(seconds: self.stored.clock.now().secondsSinceEpoch)),
+            "value": .string(Quantity(milli: thousandths).description),
+        ]
+        if let window = measurement.window { item["window"] = .integer(window.components.seconds) }
+        return .object(item)
+    }
+
+    private static func selector(_ parameter: String, _ request: ServerRequest) throws -> LabelSelector {
+        do {
+            return try LabelSelector(request.query[parameter] ?? "")
+        } catch {
+            throw StatusError.badRequest("invalid \(parameter): \(error)")
+        }
+    }
+}

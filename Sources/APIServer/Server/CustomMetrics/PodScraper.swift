@@ -1,0 +1,125 @@
+internal import Core
+internal import KubernetesAPI
+internal import Logging
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// Scrapes pods while a request waits, and at no other time. Only numbers leave it, never a pod's text or error.
+///
+/// State: `Mutex`, for the counters' earlier readings and the number of requests at work.
+final class PodScraper: Sendable {
+    /// A metric, and the series of it that count.
+    struct Query: Sendable {
+        var name: String
+        var selector: LabelSelector
+    }
+
+    /// A pod's value of a metric.
+    struct Measurement: Sendable {
+        var value: Double
+        /// The time over which a rate was taken.
+        var window: Duration?
+    }
+
+    private enum Outcome {
+        case measured(Measurement)
+        /// A counter has had its first reading.
+        case begun
+        case missing
+    }
+
+    private static let timeout = Duration.seconds(3)
+    /// Pods whose turn has not come by then count as without the metric.
+    private static let roundMax = Duration.seconds(5)
+    private static let connectionsMax = 32
+    private static let requestsMax = 16
+
+    private let clock: any WallClock
+    private let logger: Logger
+    private let state = Mutex((rates: CounterRates(), requests: 0))
+
+    init(clock: any WallClock, logger: Logger) {
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// The values of the pods that have the metric, by pod name.
+    func measure(_ query: Query, of pods: [CoreV1.Pod]) async throws -> [String: Measurement] {
+        let requests = self.state.withLock { state in
+            state.requests += 1
+            return state.requests
+        }
+        defer { self.state.withLock { $0.requests -= 1 } }
+        guard requests <= Self.requestsMax else {
+            throw StatusError.tooManyRequests("too many requests for custom metrics", retryAfterSeconds: 1)
+        }
+        var outcomes = await self.round(query, of: pods)
+        let begun = pods.filter { if case .begun = outcomes[$0.metadata.name] { true } else { false } }
+        if !begun.isEmpty {
+            try await self.clock.sleep(for: CounterRates.windowMin + .milliseconds(10))
+            outcomes.merge(await self.round(query, of: begun)) { _, second in second }
+        }
+        return outcomes.compactMapValues { if case .measured(let measurement) = $0 { measurement } else { nil } }
+    }
+
+    private func round(_ query: Query, of pods: [CoreV1.Pod]) async -> [String: Outcome] {
+        let end = self.clock.steady() + Self.roundMax
+        return await withTaskGroup(of: (String, Outcome).self) { group in
+            var outcomes: [String: Outcome] = [:]
+            for (place, pod) in pods.enumerated() {
+                if place >= Self.connectionsMax, let (name, outcome) = await group.next() { outcomes[name] = outcome }
+                guard self.clock.steady() < end else { break }
+                group.addTask { (pod.metadata.name, await self.outcome(query, of: pod)) }
+            }
+            for await (name, outcome) in group { outcomes[name] = outcome }
+            return outcomes
+        }
+    }
+
+    private func outcome(_ query: Query, of pod: CoreV1.Pod) async -> Outcome {
+        guard let target = ScrapeTarget(pod) else { return .missing }
+        do {
+            switch try await self.scrape(query, at: target) {
+            case nil: return .missing
+            case .value(let value): return .measured(Measurement(value: value))
+            case .counter(let value):
+                let counter = [pod.metadata.uid, query.name, query.selector.description]
+                let rate = self.state.withLock { $0.rates.rate(of: counter, at: value, now: self.clock.steady()) }
+                return rate.map { .measured(Measurement(value: $0.perSecond, window: $0.window)) } ?? .begun
+            }
+        } catch {
+            self.logger.debug(
+                "failed to scrape pod metrics",
+                metadata: [LogKey.name: "\(pod.metadata.namespace)/\(pod.metadata.name)", LogKey.error: "\(error)"]
+            )
+            return .missing
+        }
+    }
+
+    /// One GET without credentials, on a connection of its own. A redirect is not followed.
+    private func scrape(_ query: Query, at target: ScrapeTarget) async throws -> MetricTally.Reading? {
+        var options = HTTPClientOptions()
+        options.version = .http1
+        let client = try HTTPClient(
+            endpoint: .tcp(host: target.address, port: target.port),
+            tls: target.isSecure ? TLSClientConfiguration(trust: .anyone) : nil,
+            options: options,
+            logger: self.logger
+        )
+        var tally = MetricTally(name: query.name, selector: query.selector)
+        do {
+            let head = HTTPRequestHead(method: "GET", path: target.path, headers: ["accept": "text/plain"])
+            let answer = try await client.execute(head, timeout: Self.timeout)
+            while answer.status == 200, let piece = try await answer.body.next() {
+                try tally.read(Array(piece.readableBytesView))
+            }
+        } catch {
+            await client.shutdown()
+            throw error
+        }
+        await client.shutdown()
+        return tally.finish()
+    }
+}
