@@ -235,4 +235,13 @@ struct DisruptionTests {
         let condition = try #require(simulation.world.get(CoreV1.Pod.self, key)?.status.conditions.first)
         #expect(condition.status == "False" && condition.reason.isEmpty)
     }
+
+    @Test func aBudgetThatCanNeverBeMetSaysSo() throws {
+        var simulation = self.simulation()
+        simulation.create(self.budget { $0.minAvailable = IntStr.IntOrString(Int32.max) })
+        simulation.settle()
+        let status = try self.status(simulation)
+        #expect(status.desiredHealthy == .max && status.disruptionsAllowed == 0)
+        #expect(status.conditions.map(\.reason) == ["InsufficientPods"])
+    }
 }

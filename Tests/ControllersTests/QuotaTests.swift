@@ -101,6 +101,76 @@ struct QuotaTests {
         simulation.settle()
         #expect(simulation.world.get(RBACV1.ClusterRole.self, ObjectKey(name: "all"))?.rules.isEmpty == true)
     }
+
+    private func used(_ simulation: Simulation) -> [String: String] {
+        simulation.world.list(CoreV1.ResourceQuota.self).first?.status.used.mapValues(\.string) ?? [:]
+    }
+
+    private func quota(_ spec: String) throws -> CoreV1.ResourceQuota {
+        try CoreV1.ResourceQuota(json: Array(#"{"metadata":{"namespace":"ns","name":"q"},"spec":{\#(spec)}}"#.utf8))
+    }
+
+    /// Each pod requests another power of two, so that the sum tells which were counted.
+    @Test(arguments: [
+        ("Terminating", "Exists", "1"), ("NotTerminating", "Exists", "6"), ("BestEffort", "Exists", "0"),
+        ("NotBestEffort", "Exists", "7"), ("PriorityClass", "In", "2"), ("PriorityClass", "NotIn", "5"),
+        ("PriorityClass", "Exists", "2"), ("PriorityClass", "DoesNotExist", "5"),
+        ("CrossNamespacePodAffinity", "Exists", "4"),
+    ])
+    func everyScopeHasItsPods(scope: String, relation: String, cpu: String) throws {
+        var simulation = Simulation([ResourceQuotaController(clock: FixedClock())])
+        var pods = ["1", "2", "4"].map { self.pod("p\($0)", cpu: $0) }
+        pods[0].spec.activeDeadlineSeconds = 60
+        pods[1].spec.priorityClassName = "high"
+        pods[2].spec.affinity = CoreV1.Affinity {
+            $0.podAffinity = CoreV1.PodAffinity {
+                $0.requiredDuringSchedulingIgnoredDuringExecution = [CoreV1.PodAffinityTerm { $0.namespaces = ["x"] }]
+            }
+        }
+        for pod in pods { simulation.create(pod) }
+        let expression = #"{"scopeName":"\#(scope)","operator":"\#(relation)","values":["high"]}"#
+        simulation.create(try self.quota(#""hard":{"cpu":"9"},"scopeSelector":{"matchExpressions":[\#(expression)]}"#))
+        simulation.settle()
+        #expect(self.used(simulation) == ["cpu": cpu])
+    }
+
+    @Test func aQuotaBelowUseCountsStorageClassesAndRecoversFromDrift() throws {
+        var simulation = Simulation([ResourceQuotaController(clock: FixedClock())])
+        for (name, storageClass, allocated) in [("a", "fast", "1Gi"), ("b", "fast", "3Gi"), ("c", "slow", "1Gi")] {
+            let claim = """
+                {"metadata": {"namespace": "ns", "name": "\(name)"},
+                 "spec": {"storageClassName": "\(storageClass)", "resources": {"requests": {"storage": "2Gi"}}},
+                 "status": {"allocatedResources": {"storage": "\(allocated)"}}}
+                """
+            simulation.create(try CoreV1.PersistentVolumeClaim(json: Array(claim.utf8)))
+        }
+        let fast = "fast.storageclass.storage.k8s.io"
+        let used = [
+            "requests.storage": "7Gi", "\(fast)/requests.storage": "5Gi", "\(fast)/persistentvolumeclaims": "2",
+        ]
+        simulation.create(try self.quota(#""hard":{\#(used.keys.map { "\"\($0)\":\"1\"" }.joined(separator: ","))}"#))
+        simulation.settle()
+        #expect(self.used(simulation) == used)
+        simulation.change(CoreV1.ResourceQuota.self, ObjectKey(namespace: "ns", name: "q")) {
+            $0.status.used["requests.storage"] = Resource.Quantity { $0.string = "99Gi" }
+        }
+        simulation.advance(by: .seconds(300))
+        simulation.settle()
+        #expect(self.used(simulation) == used)
+    }
+
+    @Test func volumesStayWhileTheyAreBound() {
+        var simulation = Simulation([VolumeProtectionController()])
+        let key = ObjectKey(name: "v")
+        simulation.create(CoreV1.PersistentVolume { ($0.metadata.name, $0.status.phase) = ("v", "Bound") })
+        simulation.settle()
+        simulation.delete(CoreV1.PersistentVolume.resource, key)
+        simulation.settle()
+        #expect(simulation.world.get(CoreV1.PersistentVolume.self, key) != nil)
+        simulation.change(CoreV1.PersistentVolume.self, key) { $0.status.phase = "Released" }
+        simulation.settle()
+        #expect(simulation.world.get(CoreV1.PersistentVolume.self, key) == nil)
+    }
 }
 
 /// Always the same moment.
