@@ -188,6 +188,12 @@ enum ControllerAccount {
         StaleDisruptionController.name: "disruption-controller",
         TaintEvictionController.name: "node-controller",
         VolumeBinderController.name: "persistent-volume-binder",
+        LocalVolumeProvisioner.name: LocalVolumeControllers.account,
+        LocalVolumeReclaimer.name: LocalVolumeControllers.account,
+        LocalVolumeResizer.name: LocalVolumeControllers.account,
+        SnapshotContentController.name: LocalVolumeControllers.account,
+        SnapshotSourceController.name: LocalVolumeControllers.account,
+        VolumeSnapshotController.name: LocalVolumeControllers.account,
         // Writes the secrets of all accounts, which no account may.
         AccountTokenController.name: nil,
     ]

@@ -1,2 +1,103 @@
-/// The CSI driver of volumes that are directories on their node.
-package final class LocalVolumeDriver: Sendable {}
+package import Core
+internal import Linux
+package import Logging
+internal import RPC
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// The CSI driver `local.martlet.io`, whose volumes are directories on their node. It serves CSI's three services and
+/// its registration with the kubelet on one unix socket, and knows no API server.
+package final class LocalVolumeDriver: Sendable {
+    /// The driver's configuration.
+    package struct Configuration: Sendable {
+        /// The node's name, which is its topology.
+        package var nodeName: String
+        /// The directory of volumes and snapshots; made with the first.
+        package var directory: String
+        /// The socket, in the kubelet's `plugins_registry`.
+        package var socket: String
+
+        /// A configuration.
+        package init(nodeName: String, directory: String, socket: String) {
+            self.nodeName = nodeName
+            self.directory = directory
+            self.socket = socket
+        }
+    }
+
+    let configuration: Configuration
+    let operations = ShelfOperations()
+    private let clock: any WallClock
+    private let logger: Logger
+    private let isStopping = Atomic(false)
+
+    /// Makes the driver; nothing runs yet.
+    package init(_ configuration: Configuration, clock: any WallClock, logger: Logger) {
+        self.configuration = configuration
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// Serves until cancelled.
+    package func run() async throws {
+        let router = GRPCRouter()
+        self.serveRegistration(on: router)
+        self.serveIdentity(on: router)
+        self.serveController(on: router)
+        self.serveNode(on: router)
+        let socket = self.configuration.socket
+        try Files.makeDirectories(Files.parent(socket), mode: 0o750)
+        let server = try HTTPServer(addresses: [.unix(path: socket)], logger: self.logger, handler: router)
+        try await withTaskCancellationHandler {
+            try await server.run()
+        } onCancel: {
+            self.isStopping.store(true, ordering: .relaxed)
+        }
+    }
+
+    var shelf: VolumeShelf {
+        VolumeShelf(root: self.configuration.directory, system: LinuxSystemCalls(), clock: self.clock) {
+            self.isStopping.load(ordering: .relaxed)
+        }
+    }
+
+    var topology: CSI.Topology { CSI.Topology { $0.segments = [CSI.LocalDriver.nodeKey: self.configuration.nodeName] } }
+
+    func item(_ kind: ShelfItem.Kind, _ id: String) throws -> ShelfItem {
+        try ShelfItem(kind, id: id, root: self.configuration.directory)
+    }
+
+    private func serveRegistration(on router: GRPCRouter) {
+        router.register(PluginRegistration.RegistrationService.getInfo) { _, _ in
+            PluginRegistration.PluginInfo {
+                $0.type = "CSIPlugin"
+                $0.name = CSI.LocalDriver.name
+                $0.supportedVersions = ["1.0.0"]
+            }
+        }
+        // The kubelet logs a failure, and tries again.
+        router.register(PluginRegistration.RegistrationService.notifyRegistrationStatus) { _, _ in
+            PluginRegistration.RegistrationStatusResponse()
+        }
+    }
+
+    private func serveIdentity(on router: GRPCRouter) {
+        router.register(CSI.IdentityService.getPluginInfo) { _, _ in
+            CSI.GetPluginInfoResponse {
+                $0.name = CSI.LocalDriver.name
+                $0.vendorVersion = ProductVersion.kubernetes
+            }
+        }
+        router.register(CSI.IdentityService.getPluginCapabilities) { _, _ in
+            CSI.GetPluginCapabilitiesResponse {
+                $0.capabilities = [
+                    CSI.PluginCapability { $0.service.type = .controllerService },
+                    CSI.PluginCapability { $0.service.type = .volumeAccessibilityConstraints },
+                    CSI.PluginCapability { $0.volumeExpansion.type = .online },
+                ]
+            }
+        }
+        router.register(CSI.IdentityService.probe) { _, _ in CSI.ProbeResponse { $0.ready.value = true } }
+    }
+}

@@ -15,7 +15,8 @@ enum ControllerRights {
     static func refusals(of result: Reconciliation, by controller: String) -> [String] {
         let account = ControllerAccount.key(of: controller)
         let role = account.map { "system:controller:\($0.name)" } ?? "system:kube-controller-manager"
-        let rules = Self.roles[role] ?? []
+        let rules =
+            account?.name == LocalVolumeControllers.account ? LocalVolumeControllers.rules : Self.roles[role] ?? []
         let writes = result.writes + [result.conclusion?(nil)].compactMap { $0 }
         var requests = writes.compactMap { Self.request($0.action) }
         if !result.events.isEmpty || result.writes.contains(where: { $0.onSuccess != nil || $0.onFailure != nil }) {
@@ -40,6 +41,8 @@ enum ControllerRights {
         case .updateScale(let resource, let scale): Self.request("update", resource, ObjectKey(scale.metadata), "scale")
         case .patch(let resource, let key, _): Self.request("patch", resource, key)
         case .patchStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
+        case .createCustom(let resource, _): Self.request("create", resource, ObjectKey(name: ""))
+        case .patchCustomStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
         case .delete(let resource, let key, _): Self.request("delete", resource, key)
         case .deleteAll(let resource, let namespace):
             Self.request("deletecollection", resource, ObjectKey(namespace: namespace, name: ""))

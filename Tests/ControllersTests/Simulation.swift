@@ -170,6 +170,7 @@ struct Simulation {
                 let updated = try? Message(object.schema, json: patched.encoded)
             else { return nil }
             return self.update(updated, in: resource)
+        case .createCustom, .patchCustomStatus: return nil
         case .delete(let resource, let key, let options):
             let finalizers: [DeleteOptions.Propagation: String] = [
                 .foreground: "foregroundDeletion", .orphan: "orphan",

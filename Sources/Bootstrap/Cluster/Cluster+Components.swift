@@ -87,6 +87,7 @@ extension Cluster {
             )
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
+        if self.options.hasLocalVolumes { configuration.additionalControllers += LocalVolumeControllers.all }
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(logger, ControllerManager(configuration).run)
     }

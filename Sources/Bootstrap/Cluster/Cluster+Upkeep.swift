@@ -31,6 +31,14 @@ extension Cluster {
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
         }
+        guard self.options.hasLocalVolumes else { return }
+        await Self.attempt(self.logger) { try await StorageObjects.keep(self.ownClient, caches: caches?.storage) }
+    }
+
+    /// Only at the start: they are the user's to replace, and nothing watches them.
+    func installSnapshotDefinitions() async {
+        guard self.options.installsSnapshotDefinitions else { return }
+        await Self.attempt(self.logger) { try await SnapshotDefinitions.install(self.ownClient, clock: self.clock) }
     }
 
     /// Objects that name one control plane's address are kept by the store's leader, which is one that works.

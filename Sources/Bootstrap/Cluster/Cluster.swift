@@ -54,6 +54,7 @@ struct Cluster: Sendable {
             // That it serves: the control plane itself ends only by an error.
             try await group.next()
             await self.restore()
+            await self.installSnapshotDefinitions()
             await self.releaseLeasesOfFormerMembers()
             for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
             if self.options.endpoint != nil { group.addTask { try await self.followSharedKeys() } }

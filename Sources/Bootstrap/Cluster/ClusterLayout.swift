@@ -20,6 +20,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var images: String { "\(self.options.dataDirectory)/images" }
     /// Pods' volumes.
     package var kubelet: String { "\(self.options.dataDirectory)/kubelet" }
+    /// The persistent volumes and snapshots of the local driver.
+    var volumes: String { "\(self.options.dataDirectory)/volumes" }
     /// Manifests of static pods.
     package var manifests: String { "\(self.options.dataDirectory)/manifests" }
     /// The network configuration that CNI plugins read.

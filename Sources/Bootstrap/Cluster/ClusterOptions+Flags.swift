@@ -38,6 +38,8 @@ extension ClusterOptions {
             flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")
             flags["--skip-phases"] = self.skippedPhases.map(\.rawValue).sorted().joined(separator: ",")
         }
+        if !self.hasLocalVolumes { flags["--local-volumes"] = "false" }
+        if self.installsSnapshotDefinitions { flags["--volume-snapshots"] = "true" }
         if self.isWorker { flags["--worker"] = "true" }
         if self.hasStore { flags["--has-store"] = "true" }
         if self.isInKubeadmCluster { flags["--kubeadm-cluster"] = "true" }
@@ -50,6 +52,7 @@ extension ClusterOptions {
     /// The flags that all nodes of a cluster have in common.
     static let clusterWideFlags: Set = [
         "--pod-cidr", "--service-cidr", "--cluster-domain", "--network-backend", "--feature-gates", "--skip-phases",
+        "--local-volumes", "--volume-snapshots",
     ]
 
     /// The flags that all control planes have in common, beside `clusterWideFlags`.

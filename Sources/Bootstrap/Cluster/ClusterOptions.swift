@@ -43,6 +43,10 @@ package struct ClusterOptions: Hashable, Sendable {
     /// Terminated pods that may stay until somebody deletes them; 0 for any number. One node keeps the containers of
     /// all, so that it is less than Kubernetes' 12,500.
     package var terminatedPodThreshold = 1000
+    /// True if claims get volumes on demand, as directories on their nodes.
+    var hasLocalVolumes = true
+    /// True if the definitions of VolumeSnapshots are made at the start.
+    var installsSnapshotDefinitions = false
     /// True if the store is to recover from a corrupt log by discarding everything after the damage.
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.

@@ -10,9 +10,11 @@ struct DefaultObjects: Sendable {
         let bindings: Informer<RBACV1.ClusterRoleBinding>
         let service: Informer<CoreV1.Service>
         let slice: Informer<DiscoveryV1.EndpointSlice>
+        let storage: StorageObjects.Caches
 
         init(_ informers: SharedInformers) throws {
             self.bindings = try informers.informer()
+            self.storage = try StorageObjects.Caches(informers)
             self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
             self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
         }
@@ -24,15 +26,7 @@ struct DefaultObjects: Sendable {
 
     /// Makes what is missing, and corrects what was changed.
     func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        for binding in Self.bindings {
-            try await Self.keep(binding, client, cache: caches?.bindings) { found in
-                guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
-                guard found.roleRef == binding.roleRef else { return nil }
-                var right = found
-                right.subjects += binding.subjects.filter { !found.subjects.contains($0) }
-                return right
-            }
-        }
+        for binding in Self.bindings { try await Self.keep(binding: binding, client, cache: caches?.bindings) }
         guard !self.options.skippedPhases.contains(.dns) else { return }
         let (service, slice) = (self.dnsService, self.dnsSlice)
         let kept = try await Self.keep(service, client, cache: caches?.service) { found in
@@ -50,6 +44,21 @@ struct DefaultObjects: Sendable {
             right.metadata.labels.merge(slice.metadata.labels) { $1 }
             right.endpoints = slice.endpoints
             right.ports = slice.ports
+            return right
+        }
+    }
+
+    /// Makes a binding, or gives it back its role and subjects.
+    static func keep(
+        binding: RBACV1.ClusterRoleBinding,
+        _ client: KubernetesClient,
+        cache: Informer<RBACV1.ClusterRoleBinding>?
+    ) async throws {
+        try await Self.keep(binding, client, cache: cache) { found in
+            guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
+            guard found.roleRef == binding.roleRef else { return nil }
+            var right = found
+            right.subjects += binding.subjects.filter { !found.subjects.contains($0) }
             return right
         }
     }

@@ -5,6 +5,7 @@ internal import Identity
 internal import Kubelet
 internal import KubernetesClient
 internal import Linux
+internal import LocalVolumes
 internal import Logging
 internal import Proxy
 internal import Runtime
@@ -69,6 +70,10 @@ struct NodeComponents: Sendable {
         var all: [Component] = [("runtime", self.runRuntime), ("kubelet", self.runKubelet)]
         if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
         if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
+        // A control plane of kubeadm's has no provisioner for it.
+        if self.options.hasLocalVolumes, !self.options.isInKubeadmCluster {
+            all.append(("local-volumes", self.runVolumeDriver))
+        }
         if self.options.endpoint != nil, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
@@ -144,6 +149,15 @@ struct NodeComponents: Sendable {
         configuration.podProcessesMax = self.options.podProcessesMax
         configuration.features = self.options.features
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
+    }
+
+    private func runVolumeDriver() async throws {
+        let configuration = LocalVolumeDriver.Configuration(
+            nodeName: self.options.nodeName,
+            directory: self.layout.volumes,
+            socket: "\(self.layout.kubelet)/plugins_registry/local.sock"
+        )
+        try await LocalVolumeDriver(configuration, clock: self.clock, logger: self.logger.of("local-volumes")).run()
     }
 
     private func runProxy() async throws {

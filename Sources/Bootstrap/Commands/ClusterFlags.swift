@@ -57,6 +57,12 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = true
 
+    @Option(help: "Provision claims as directories on their nodes, by a default StorageClass: true or false.")
+    var localVolumes = true
+
+    @Option(help: "Install the VolumeSnapshot CRDs and a class for local volumes: true or false.")
+    var volumeSnapshots = false
+
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
@@ -127,6 +133,8 @@ struct ClusterFlags: ParsableArguments {
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }
+        options.hasLocalVolumes = self.localVolumes
+        options.installsSnapshotDefinitions = self.volumeSnapshots
         options.seccompDefault = self.seccompDefault
         options.podProcessesMax = self.podMaxPids
         guard self.terminatedPodGcThreshold >= 0 else {

@@ -93,7 +93,7 @@ extension OwnedDirectory {
             summary: "the cluster's objects, keys, images, volumes and logs",
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
-                "api-servers", "store-members", "before-upgrade", "nodes",
+                "api-servers", "store-members", "before-upgrade", "nodes", "volumes",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

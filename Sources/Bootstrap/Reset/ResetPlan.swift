@@ -14,6 +14,8 @@ struct ResetPlan: Sendable {
     let kubeconfig: String?
     /// The same where others have put clusters of theirs into it, so that it stays.
     let sharedKubeconfig: String?
+    /// The directories with persistent volumes, each with their number.
+    let volumes: [(path: String, count: Int)]
     /// The process that runs the cluster.
     let process: Int32?
 
@@ -35,6 +37,12 @@ struct ResetPlan: Sendable {
             }
         }
         let layout = ClusterLayout(options)
+        let nodes = "\(options.dataDirectory)/nodes"
+        let places = [layout.volumes] + ((try? Files.names(in: nodes)) ?? []).map { "\(nodes)/\($0)/volumes" }
+        self.volumes = places.compactMap { path in
+            let count = (try? Files.names(in: path))?.count { Files.exists("\(path)/\($0)/data") } ?? 0
+            return count == 0 ? nil : (path, count)
+        }
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
@@ -67,6 +75,9 @@ struct ResetPlan: Sendable {
         var lines: [String] = []
         if let process { lines.append("the cluster's process (\(process)), with all pods") }
         for part in self.parts { lines.append("\(part.directory.path): \(part.directory.summary)") }
+        for (path, count) in self.volumes {
+            lines.append("\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not")
+        }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
         return lines
     }

@@ -124,6 +124,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private func execute(_ decision: Reconciliation) async throws {
         do {
             for write in decision.writes { try await self.execute(write) }
+            if let failure = decision.failure { throw WriteExecutor.NotYet(description: failure) }
         } catch {
             // Why the work could not be done is worth knowing; that this could not be told either is not.
             if !Task.isCancelled, let write = decision.conclusion?("\(error)") { try? await self.execute(write) }

@@ -12,6 +12,8 @@ package struct Reconciliation: Sendable {
     package var inquiry: Inquiry?
     /// The time to requeue, even if nothing changes.
     package var requeueAt: Instant?
+    /// The reason why the work cannot be done now: after the writes, the key is retried with backoff.
+    package var failure: String?
 
     /// Nothing to do.
     package init() {}
@@ -19,6 +21,11 @@ package struct Reconciliation: Sendable {
     /// Only these writes.
     package init(_ writes: [Write]) {
         self.writes = writes
+    }
+
+    /// Only a retry with backoff.
+    init(failure: String) {
+        self.failure = failure
     }
 
     /// Looks again at `moment` at the latest.

@@ -17,6 +17,10 @@ package struct Write: Hashable, Sendable {
         case patch(GroupVersionResource, ObjectKey, JSONValue)
         /// Changes an object's status by a strategic merge patch.
         case patchStatus(GroupVersionResource, ObjectKey, JSONValue)
+        /// Makes a cluster-scoped object of a custom resource.
+        case createCustom(GroupVersionResource, JSONValue)
+        /// Changes the status of an object of a custom resource by a JSON merge patch.
+        case patchCustomStatus(GroupVersionResource, ObjectKey, JSONValue)
         case delete(GroupVersionResource, ObjectKey, DeleteOptions)
         /// Deletes all objects of a resource in a namespace.
         case deleteAll(GroupVersionResource, namespace: String)

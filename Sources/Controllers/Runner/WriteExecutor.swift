@@ -52,6 +52,12 @@ struct WriteExecutor: Sendable {
                 subresource: "status"
             )
             return self.observe(patched, resource)
+        case .createCustom(let resource, let object):
+            return try await self.send(object, by: APIRequest(.create, resource))
+        case .patchCustomStatus(let resource, let key, let patch):
+            var request = APIRequest(.patch(.merge), resource, namespace: key.namespace.nonEmpty, name: key.name)
+            request.subresource = "status"
+            return try await self.send(patch, by: request)
         case .delete(let resource, let key, let options):
             try await self.delete(resource, key: key, options: options)
             return key.name
@@ -71,6 +77,12 @@ struct WriteExecutor: Sendable {
             try await self.requireAllowed(question)
             return ""
         }
+    }
+
+    private func send(_ body: JSONValue, by request: APIRequest) async throws -> String {
+        var request = request
+        request.setBody(json: body)
+        return try await self.client.json(request)["metadata"]?["name"]?.string ?? ""
     }
 
     private func update(_ object: Message, subresource: String?) async throws -> String {

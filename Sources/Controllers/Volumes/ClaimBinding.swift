@@ -44,6 +44,7 @@ struct ClaimBinding {
         }
         if let volume = VolumeMatch(claim: self.claim, node: node).best(of: volumes) { return self.bind(to: volume) }
         guard !name.isEmpty else {
+            if let write = self.assignDefaultClass(world) { return Reconciliation([write]) }
             let text = "no persistent volumes available for this claim and no storage class is set"
             return self.pending(EventNote(object: self.claim, type: .normal, reason: "FailedBinding", message: text))
         }
@@ -55,6 +56,21 @@ struct ClaimBinding {
         }
         guard storageClass.hasProvisioner else { return self.pending() }
         return self.provision(storageClass.provisioner)
+    }
+
+    /// A claim that was made while there was no default class gets the one that has come since (KEP-3333).
+    private func assignDefaultClass(_ world: borrowing World) -> Write? {
+        guard self.claim.spec.storageClassName == nil,
+            self.claim.metadata.annotations[VolumeAnnotation.betaStorageClass] == nil
+        else { return nil }
+        // Of several the newest, as at admission; `max` takes the first of equals, and the list is by name.
+        let defaults = world.list(StorageV1.StorageClass.self).filter(\.isDefault).map(\.metadata)
+        guard let newest = defaults.max(by: { $0.creationTimestamp.seconds < $1.creationTimestamp.seconds }) else {
+            return nil
+        }
+        var claim = self.claim
+        claim.spec.storageClassName = newest.name
+        return .update(claim)
     }
 
     /// Leaves the claim to whoever makes volumes of its class.

@@ -16,12 +16,13 @@ struct CSIDriverClient: Sendable {
         self.rpc = GRPCClient(http: self.http)
     }
 
-    private func call<Request, Response>(
+    func call<Request, Response>(
         _ method: RPCMethod<Request, Response>,
-        _ request: Request
+        _ request: Request,
+        timeout: Duration = CSIDriverClient.timeout
     ) async throws(CRIError) -> Response {
         do {
-            return try await self.rpc.call(method, request, timeout: Self.timeout)
+            return try await self.rpc.call(method, request, timeout: timeout)
         } catch {
             throw CRIError(error)
         }

@@ -59,6 +59,10 @@ struct KubeletHandler: HTTPHandler {
             try await self.streamEndpoint.respond(target, request: request, to: response)
         case "run" where (4...5).contains(target.segments.count) && request.head.method == "POST":
             try await self.streamEndpoint.run(target, response)
+        case "csi" where target.segments.count == 2 && request.head.method == "POST":
+            let endpoint = VolumeDriverEndpoint(drivers: self.provider.csi?.drivers)
+            let answer = try await endpoint.answer(target.segments[1], request)
+            try await Self.reply(response, status: 200, bytes: answer.encoded, type: "application/json")
         default: try await Self.reply(response, status: 404, text: "404 page not found\n")
         }
     }
@@ -87,8 +91,8 @@ struct KubeletHandler: HTTPHandler {
         // Only paths that there are: others would be as many as anybody likes.
         let first = target.segments.first ?? ""
         let known: Set<String> = [
-            "attach", "configz", "containerLogs", "exec", "healthz", "logs", "metrics", "pods", "portForward", "run",
-            "stats",
+            "attach", "configz", "containerLogs", "csi", "exec", "healthz", "logs", "metrics", "pods", "portForward",
+            "run", "stats",
         ]
         let path = known.contains(first) ? first : "other"
         let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"

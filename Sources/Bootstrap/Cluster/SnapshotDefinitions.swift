@@ -1,0 +1,190 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The CustomResourceDefinitions of `snapshot.storage.k8s.io/v1`, and a VolumeSnapshotClass of the local driver
+/// (`--volume-snapshots`). They have the fields of the external-snapshotter's, which may take their place.
+enum SnapshotDefinitions {
+    private static let group = "snapshot.storage.k8s.io"
+    private static let pause = Duration.milliseconds(20)
+    private static let attemptsMax = 1500
+
+    /// Makes what is missing, and changes nothing that is there.
+    static func install(_ client: KubernetesClient, clock: any WallClock) async throws {
+        for definition in try Self.definitions() {
+            do {
+                try await client.create(definition)
+            } catch let error as StatusError where error.isAlreadyExists {
+                continue
+            }
+        }
+        for attempt in 1... {
+            do {
+                return try await Self.makeClass(client)
+            } catch let error as StatusError where error.isNotFound && attempt < Self.attemptsMax {
+                // A definition is served a moment after it was made.
+                try await clock.sleep(for: Self.pause)
+            }
+        }
+    }
+
+    private static func makeClass(_ client: KubernetesClient) async throws {
+        let resource = GroupVersionResource(group: Self.group, version: "v1", resource: "volumesnapshotclasses")
+        let classes = try await client.json(APIRequest(.list, resource))["items"]?.array ?? []
+        let isThere = classes.contains {
+            $0["driver"]?.string == CSI.LocalDriver.name || $0["metadata"]?["name"]?.string == "standard"
+        }
+        guard !isThere else { return }
+        var request = APIRequest(.create, resource)
+        request.setBody(json: [
+            "apiVersion": .string("\(Self.group)/v1"), "kind": "VolumeSnapshotClass",
+            "metadata": [
+                "name": "standard", "annotations": ["snapshot.storage.kubernetes.io/is-default-class": "true"],
+            ],
+            "driver": .string(CSI.LocalDriver.name), "deletionPolicy": "Delete",
+        ])
+        _ = try await client.json(request)
+    }
+
+    private static func definitions() throws -> [APIExtensionsV1.CustomResourceDefinition] {
+        try [Self.snapshots, Self.contents, Self.classes].map { spec in
+            var definition = APIExtensionsV1.CustomResourceDefinition()
+            definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
+            definition.spec.group = Self.group
+            definition.metadata.name = "\(definition.spec.names.plural).\(Self.group)"
+            // Groups below k8s.io have to name the review of their API.
+            definition.metadata.annotations = [
+                "api-approved.kubernetes.io": "https://github.com/kubernetes-csi/external-snapshotter/pull/814"
+            ]
+            return definition
+        }
+    }
+
+    private static let error =
+        "{type: object, properties: {message: {type: string}, time: {type: string, format: date-time}}}"
+    private static let policy = "{type: string, enum: [Delete, Retain]}"
+    private static let age = "{name: Age, type: date, jsonPath: .metadata.creationTimestamp}"
+
+    /// The schema of a source that is one of two names, for good.
+    private static func source(_ first: String, or second: String) -> String {
+        """
+        {type: object, properties: {\(first): {type: string}, \(second): {type: string}}, \
+        x-kubernetes-validations: [{rule: self == oldSelf, message: source is immutable}, \
+        {rule: "has(self.\(first)) != has(self.\(second))", message: exactly one source must be set}]}
+        """
+    }
+
+    private static let snapshots = """
+        scope: Namespaced
+        names: {kind: VolumeSnapshot, plural: volumesnapshots, shortNames: [vs]}
+        versions:
+        - name: v1
+          served: true
+          storage: true
+          subresources: {status: {}}
+          additionalPrinterColumns:
+          - {name: ReadyToUse, type: boolean, jsonPath: .status.readyToUse}
+          - {name: SourcePVC, type: string, jsonPath: .spec.source.persistentVolumeClaimName}
+          - {name: SourceSnapshotContent, type: string, jsonPath: .spec.source.volumeSnapshotContentName}
+          - {name: RestoreSize, type: string, jsonPath: .status.restoreSize}
+          - {name: SnapshotClass, type: string, jsonPath: .spec.volumeSnapshotClassName}
+          - {name: SnapshotContent, type: string, jsonPath: .status.boundVolumeSnapshotContentName}
+          - {name: CreationTime, type: date, jsonPath: .status.creationTime}
+          - \(Self.age)
+          schema:
+            openAPIV3Schema:
+              type: object
+              required: [spec]
+              properties:
+                spec:
+                  type: object
+                  required: [source]
+                  properties:
+                    source: \(Self.source("persistentVolumeClaimName", or: "volumeSnapshotContentName"))
+                    volumeSnapshotClassName: {type: string, minLength: 1}
+                status:
+                  type: object
+                  properties:
+                    boundVolumeSnapshotContentName: {type: string}
+                    creationTime: {type: string, format: date-time}
+                    error: \(Self.error)
+                    readyToUse: {type: boolean}
+                    restoreSize: {x-kubernetes-int-or-string: true}
+                    volumeGroupSnapshotName: {type: string}
+        """
+
+    private static let contents = """
+        scope: Cluster
+        names: {kind: VolumeSnapshotContent, plural: volumesnapshotcontents, shortNames: [vsc, vscs]}
+        versions:
+        - name: v1
+          served: true
+          storage: true
+          subresources: {status: {}}
+          additionalPrinterColumns:
+          - {name: ReadyToUse, type: boolean, jsonPath: .status.readyToUse}
+          - {name: RestoreSize, type: integer, jsonPath: .status.restoreSize}
+          - {name: DeletionPolicy, type: string, jsonPath: .spec.deletionPolicy}
+          - {name: Driver, type: string, jsonPath: .spec.driver}
+          - {name: VolumeSnapshotClass, type: string, jsonPath: .spec.volumeSnapshotClassName}
+          - {name: VolumeSnapshot, type: string, jsonPath: .spec.volumeSnapshotRef.name}
+          - {name: VolumeSnapshotNamespace, type: string, jsonPath: .spec.volumeSnapshotRef.namespace}
+          - \(Self.age)
+          schema:
+            openAPIV3Schema:
+              type: object
+              required: [spec]
+              properties:
+                spec:
+                  type: object
+                  required: [deletionPolicy, driver, source, volumeSnapshotRef]
+                  properties:
+                    deletionPolicy: \(Self.policy)
+                    driver: {type: string}
+                    source: \(Self.source("volumeHandle", or: "snapshotHandle"))
+                    sourceVolumeMode: {type: string}
+                    volumeSnapshotClassName: {type: string}
+                    volumeSnapshotRef:
+                      type: object
+                      required: [name, namespace]
+                      properties:
+                        apiVersion: {type: string}
+                        fieldPath: {type: string}
+                        kind: {type: string}
+                        name: {type: string}
+                        namespace: {type: string}
+                        resourceVersion: {type: string}
+                        uid: {type: string}
+                status:
+                  type: object
+                  properties:
+                    creationTime: {type: integer, format: int64}
+                    error: \(Self.error)
+                    readyToUse: {type: boolean}
+                    restoreSize: {type: integer, format: int64, minimum: 0}
+                    snapshotHandle: {type: string}
+                    volumeGroupSnapshotHandle: {type: string}
+        """
+
+    private static let classes = """
+        scope: Cluster
+        names: {kind: VolumeSnapshotClass, plural: volumesnapshotclasses, shortNames: [vsclass, vsclasses]}
+        versions:
+        - name: v1
+          served: true
+          storage: true
+          additionalPrinterColumns:
+          - {name: Driver, type: string, jsonPath: .driver}
+          - {name: DeletionPolicy, type: string, jsonPath: .deletionPolicy}
+          - \(Self.age)
+          schema:
+            openAPIV3Schema:
+              type: object
+              required: [deletionPolicy, driver]
+              properties:
+                deletionPolicy: \(Self.policy)
+                driver: {type: string}
+                parameters: {type: object, additionalProperties: {type: string}}
+        """
+}

@@ -1,0 +1,219 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import RPC
+internal import Wire
+
+/// The provisioning of one claim whose class is the local driver's. Pure.
+struct ClaimProvisioning: Sendable {
+    /// A new node is Ready a moment before its driver has registered.
+    private static let registrationTime = Duration.seconds(60)
+
+    let claim: CoreV1.PersistentVolumeClaim
+    let storageClass: StorageV1.StorageClass
+    let world: World
+    let now: Instant
+
+    private var selectedNode: String? { self.claim.metadata.annotations[VolumeAnnotation.selectedNode] }
+    private var isCopying: Bool { self.claim.metadata.finalizers.contains(LocalVolumeProvisioner.copying) }
+
+    func reconcile() -> Reconciliation {
+        guard self.selectedNode != nil || self.isCopying || !self.storageClass.waitsForConsumer else {
+            return Reconciliation()
+        }
+        guard self.claim.spec.selector == nil else { return self.failed("claim Selector is not supported") }
+        let source = self.claim.spec.dataSource
+        switch (source?.apiGroup ?? "", source?.kind) {
+        case ("", nil) where self.claim.spec.dataSourceRef == nil: return self.createEmpty()
+        case ("", "PersistentVolumeClaim"): return self.clone(source?.name ?? "")
+        case (SnapshotContract.group, "VolumeSnapshot"): return self.restore(source?.name ?? "")
+        default:
+            var result = Reconciliation()
+            result.events = [self.note("Provisioning", "Assuming an external populator will provision the volume")]
+            return result
+        }
+    }
+
+    // MARK: The node
+
+    private func createEmpty() -> Reconciliation {
+        guard let name = self.selectedNode else { return self.selectNode() }
+        let node = self.world.get(CoreV1.Node.self, ObjectKey(name: name))
+        let state = DriverNode(node)
+        guard let obstacle = state.obstacle(name) else { return self.create(on: name, from: nil) }
+        let born = node?.metadata.creationTimestamp.instant
+        if state == .unregistered, let end = born.map({ $0 + Self.registrationTime }), self.now < end {
+            var result = Reconciliation()
+            result.requeue(at: end)
+            return result
+        }
+        return self.rescheduled(obstacle)
+    }
+
+    /// For `Immediate` binding. The choice is written down, so that a second attempt goes to the same node.
+    private func selectNode() -> Reconciliation {
+        let allowed = self.storageClass.allowedTopologies
+        let nodes = self.world.list(CoreV1.Node.self).filter { node in
+            let isAllowed = allowed.contains { term in
+                term.matchLabelExpressions.allSatisfy { node.metadata.labels[$0.key].map($0.values.contains) ?? false }
+            }
+            return DriverNode(node) == .ready && !node.spec.unschedulable && (allowed.isEmpty || isAllowed)
+        }
+        guard !nodes.isEmpty else { return self.failed("no available topology found") }
+        let spread = self.claim.metadata.uid.utf8.reduce(0) { $0 + Int($1) }
+        return Reconciliation([self.select(.string(nodes[spread % nodes.count].metadata.name))])
+    }
+
+    private func select(_ node: JSONValue) -> Write {
+        self.patch(["annotations": [VolumeAnnotation.selectedNode: node]])
+    }
+
+    /// Without the annotation the scheduler chooses anew.
+    private func rescheduled(_ reason: String) -> Reconciliation {
+        var result = self.failed(reason)
+        result.writes = [self.select(nil)]
+        result.failure = nil
+        return result
+    }
+
+    // MARK: Sources
+
+    private func clone(_ name: String) -> Reconciliation {
+        let prefix = "error getting handle for DataSource Type PersistentVolumeClaim by Name \(name): "
+        let key = ObjectKey(namespace: self.claim.metadata.namespace, name: name)
+        guard let source = self.world.get(CoreV1.PersistentVolumeClaim.self, key),
+            !source.metadata.isDeleting || self.isCopying, let volume = self.world.boundVolume(of: source)
+        else { return self.failed(prefix + "claim in dataSource not bound or invalid") }
+        guard let handle = LocalHandle(volume) else {
+            return self.failed(prefix + "its volume is not one of \(CSI.LocalDriver.name)")
+        }
+        return self.copy(CSI.VolumeContentSource { $0.volume.volumeId = handle.id }, on: handle.node)
+    }
+
+    private func restore(_ name: String) -> Reconciliation {
+        let prefix = "error getting handle for DataSource Type VolumeSnapshot by Name \(name): "
+        let key = ObjectKey(namespace: self.claim.metadata.namespace, name: name)
+        return Reconciliation(reading: key, in: SnapshotContract.snapshots) { json in
+            guard let snapshot = json.map(SnapshotObject.init) else {
+                return self.failed(prefix + "volumesnapshots.\(SnapshotContract.group) \"\(name)\" not found")
+            }
+            guard !snapshot.metadata.isDeleting || self.isCopying else {
+                return self.failed(prefix + "snapshot \(name) is currently being deleted")
+            }
+            guard snapshot.isReady, let bound = snapshot.status("boundVolumeSnapshotContentName") else {
+                return self.failed(prefix + "snapshot \(name) is not Ready")
+            }
+            return Reconciliation(reading: ObjectKey(name: bound), in: SnapshotContract.contents) { json in
+                // The content has to name the snapshot, too: a tenant could else restore any other's.
+                guard let content = json.map(SnapshotObject.init), content.isOfLocalDriver,
+                    content.referenceUID == snapshot.metadata.uid, let handle = content.handle
+                else { return self.failed(prefix + "snapshot in dataSource not bound or invalid") }
+                return self.copy(CSI.VolumeContentSource { $0.snapshot.snapshotId = handle.id }, on: handle.node)
+            }
+        }
+    }
+
+    /// A copy is made where its source is, whichever node the scheduler chose: the pod then follows its volume.
+    private func copy(_ source: CSI.VolumeContentSource, on node: String) -> Reconciliation {
+        if let obstacle = DriverNode(named: node, self.world).obstacle(node) { return self.failed(obstacle) }
+        let mark = LocalVolumeProvisioner.copying
+        if self.isCopying, self.claim.metadata.annotations[mark] == node { return self.create(on: node, from: source) }
+        let finalizers = self.claim.metadata.finalizers.filter { $0 != mark } + [mark]
+        return Reconciliation([
+            self.patch(["finalizers": JSONValue(strings: finalizers), "annotations": [mark: .string(node)]])
+        ])
+    }
+
+    // MARK: The volume
+
+    private func create(on node: String, from source: CSI.VolumeContentSource?) -> Reconciliation {
+        let request = CSI.CreateVolumeRequest {
+            $0.name = self.claim.provisionedName
+            $0.capacityRange.requiredBytes = self.claim.spec.resources.requests["storage"]?.amount.value ?? 0
+            $0.volumeCapabilities = self.claim.spec.accessModes.map(self.capability)
+            $0.parameters = self.storageClass.parameters
+            if let source { $0.volumeContentSource = source }
+        }
+        return Reconciliation(calling: CSI.ControllerService.createVolume, request, on: node) { answer in
+            var result: Reconciliation
+            switch answer {
+            case .success:
+                let done = "Successfully provisioned volume \(self.claim.provisionedName)"
+                let failure = "Error creating provisioned PV object for claim \(ObjectKey(self.claim.metadata)): "
+                var write = Write.create(self.volume(on: node), onSuccess: self.note("ProvisioningSucceeded", done))
+                write.onFailure = EventNote(
+                    object: self.claim,
+                    type: .warning,
+                    reason: "ProvisioningFailed",
+                    message: failure,
+                    suffix: .error
+                )
+                result = Reconciliation([write.tolerating(.alreadyExists)])
+            case .failure(let status) where status.isUnderWay: return Reconciliation(pollingAfter: self.now)
+            case .failure(let status):
+                let mayMove = status.code == .resourceExhausted && source == nil && self.storageClass.waitsForConsumer
+                result = mayMove ? self.rescheduled(status.eventText) : self.failed(status.eventText)
+            }
+            let text = "External provisioner is provisioning volume for claim \"\(ObjectKey(self.claim.metadata))\""
+            result.events.insert(self.note("Provisioning", text), at: 0)
+            return result
+        }
+    }
+
+    private func capability(_ accessMode: String) -> CSI.VolumeCapability {
+        let modes: [String: CSI.VolumeCapability.AccessMode.Mode] = [
+            "ReadWriteMany": .multiNodeMultiWriter, "ReadOnlyMany": .multiNodeReaderOnly,
+            "ReadWriteOncePod": .singleNodeSingleWriter,
+        ]
+        return CSI.VolumeCapability {
+            $0.accessMode.mode = modes[accessMode] ?? .singleNodeMultiWriter
+            if self.claim.spec.volumeMode == "Block" {
+                $0.block = CSI.VolumeCapability.BlockVolume()
+            } else {
+                $0.mount = CSI.VolumeCapability.MountVolume { $0.mountFlags = self.storageClass.mountOptions }
+            }
+        }
+    }
+
+    /// Nothing in it comes from the node's answer, which could name another's volume or node.
+    private func volume(on node: String) -> CoreV1.PersistentVolume {
+        let requirement = CoreV1.NodeSelectorRequirement {
+            ($0.key, $0.operator, $0.values) = (CSI.LocalDriver.nodeKey, "In", [node])
+        }
+        let policy = self.storageClass.reclaimPolicy ?? "Delete"
+        return CoreV1.PersistentVolume {
+            $0.metadata.name = self.claim.provisionedName
+            $0.metadata.annotations = [VolumeAnnotation.provisionedBy: CSI.LocalDriver.name]
+            $0.metadata.finalizers = policy == "Delete" ? [LocalVolumeReclaimer.finalizer] : []
+            $0.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }
+            $0.spec.accessModes = self.claim.spec.accessModes
+            $0.spec.volumeMode = self.claim.spec.volumeMode
+            $0.spec.claimRef = CoreV1.ObjectReference(to: self.claim.underlying)
+            $0.spec.storageClassName = self.storageClass.metadata.name
+            $0.spec.persistentVolumeReclaimPolicy = policy
+            $0.spec.mountOptions = self.storageClass.mountOptions
+            $0.spec.persistentVolumeSource.csi = CoreV1.CSIPersistentVolumeSource {
+                $0.driver = CSI.LocalDriver.name
+                $0.volumeHandle = self.claim.provisionedName
+            }
+            $0.spec.nodeAffinity = CoreV1.VolumeNodeAffinity {
+                $0.required = CoreV1.NodeSelector {
+                    $0.nodeSelectorTerms = [CoreV1.NodeSelectorTerm { $0.matchExpressions = [requirement] }]
+                }
+            }
+        }
+    }
+
+    private func patch(_ changes: JSONObject) -> Write {
+        .patchMetadata(self.claim.metadata, in: CoreV1.PersistentVolumeClaim.resource, changes)
+    }
+
+    private func note(_ reason: String, _ message: String) -> EventNote {
+        EventNote(object: self.claim, type: .normal, reason: reason, message: message)
+    }
+
+    private func failed(_ reason: String) -> Reconciliation {
+        let text = "failed to provision volume with StorageClass \"\(self.storageClass.metadata.name)\": \(reason)"
+        return Reconciliation(failing: .init(to: self.claim.underlying), reason: "ProvisioningFailed", text)
+    }
+}

@@ -1,0 +1,86 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import RPC
+internal import Wire
+
+extension Reconciliation {
+    /// A decision that waits for a call of the Controller service of a node's driver. The call goes through the API
+    /// server and the node's kubelet, so that a node needs no right to read claims or to write volumes. CSI's calls are
+    /// idempotent, which lets them be inquired.
+    init<Request, Response>(
+        calling method: RPCMethod<Request, Response>,
+        _ request: Request,
+        on node: String,
+        then decide: @escaping @Sendable (Result<Response, GRPCStatus>) -> Reconciliation
+    ) {
+        var call = APIRequest(.create, CoreV1.Node.resource, name: node, subresource: "proxy/csi/\(method.name)")
+        call.setBody(json: ["request": .string(Base64.encode(request.protobuf()))])
+        self.init(asking: [call]) { decide(Self.response(in: $0[0])) }
+    }
+
+    private static func response<Response: TypedMessage>(in answer: Inquiry.Answer) -> Result<Response, GRPCStatus> {
+        do {
+            let json = try answer.get()
+            let code = json["code"]?.integer.flatMap { GRPCCode(rawValue: Int($0)) } ?? .unknown
+            guard code == .ok, let bytes = json["response"]?.string.flatMap({ Base64.decode($0).bytes }) else {
+                return .failure(GRPCStatus(code, String(json["message"]?.string?.prefix(1024) ?? "")))
+            }
+            return .success(try Response(protobuf: bytes))
+        } catch {
+            return .failure(GRPCStatus(.unavailable, "\(error)"))
+        }
+    }
+
+    /// A failure that is told in a warning, and tried again with backoff.
+    init(failing object: CoreV1.ObjectReference, reason: String, _ message: String) {
+        self.init()
+        self.events = [EventNote(object: object, type: .warning, reason: reason, message: message)]
+        self.failure = message
+    }
+
+    /// A new look in a moment: the driver is still at work.
+    init(pollingAfter now: Instant) {
+        self.init()
+        self.requeueAt = now + .seconds(2)
+    }
+
+    /// A decision on the JSON of an object as the server has it now: nil if there is none. Informers hold only the
+    /// metadata of custom resources, and may be behind.
+    init(
+        reading key: ObjectKey,
+        in resource: GroupVersionResource,
+        then decide: @escaping @Sendable (JSONValue?) -> Reconciliation
+    ) {
+        self.init(asking: [APIRequest(.get, resource, namespace: key.namespace.nonEmpty, name: key.name)]) { answers in
+            switch answers[0] {
+            case .success(let object): decide(object)
+            case .failure(let error as StatusError) where error.isNotFound: decide(nil)
+            case .failure(let error): Reconciliation(failure: "\(error)")
+            }
+        }
+    }
+
+    /// A decision on the JSON of all objects of a resource, or of those in a namespace.
+    init(
+        listing resource: GroupVersionResource,
+        namespace: String? = nil,
+        then decide: @escaping @Sendable ([JSONValue]) -> Reconciliation
+    ) {
+        self.init(asking: [APIRequest(.list, resource, namespace: namespace)]) { answers in
+            switch answers[0] {
+            case .success(let list): decide(list["items"]?.array ?? [])
+            case .failure(let error as StatusError) where error.isNotFound: decide([])
+            case .failure(let error): Reconciliation(failure: "\(error)")
+            }
+        }
+    }
+}
+
+extension GRPCStatus {
+    /// True if the operation may be going on, and is to be asked for again.
+    var isUnderWay: Bool { self.code == .aborted || self.code == .deadlineExceeded }
+
+    /// The text that the events of CSI's sidecars carry.
+    var eventText: String { "rpc error: code = \(self.code.name) desc = \(self.message)" }
+}

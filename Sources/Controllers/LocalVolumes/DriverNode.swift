@@ -1,0 +1,76 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The state of a node, as far as its driver can be called.
+enum DriverNode: Hashable, Sendable {
+    case gone, notReady, unregistered, ready
+
+    init(_ node: CoreV1.Node?) {
+        guard let node else {
+            self = .gone
+            return
+        }
+        let isReady = node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        self = !isReady ? .notReady : node.metadata.labels[CSI.LocalDriver.nodeKey] == nil ? .unregistered : .ready
+    }
+
+    init(named name: String, _ world: borrowing World) {
+        self.init(world.get(CoreV1.Node.self, ObjectKey(name: name)))
+    }
+
+    /// The reason not to call; nil if there is none. A call to a node that is down would hold a worker for long.
+    func obstacle(_ name: String) -> String? {
+        switch self {
+        case .gone: "node \"\(name)\" not found"
+        case .notReady: "node \"\(name)\" is not ready"
+        case .unregistered: "node \"\(name)\" does not run the driver \(CSI.LocalDriver.name)"
+        case .ready: nil
+        }
+    }
+
+    /// A watch that makes work when the state of a node changes, and none for its heartbeats.
+    static func watch<Key>(_ keys: @escaping @Sendable (_ node: String, borrowing World) -> [Key]) -> Watch<Key> {
+        Watch(CoreV1.Node.resource) { change, world in
+            let states = [change.old, change.new].map { DriverNode($0.map(CoreV1.Node.init(underlying:))) }
+            return states[0] == states[1] ? [] : keys(change.metadata.name, world)
+        }
+    }
+}
+
+/// The place of a volume or a snapshot of the local driver.
+struct LocalHandle: Hashable, Sendable {
+    var node: String
+    /// The driver's ID for it.
+    var id: String
+
+    /// A snapshot's handle, which has to name the node: a VolumeSnapshotContent has no topology.
+    var snapshotHandle: String { "\(self.node)/\(self.id)" }
+}
+
+extension LocalHandle {
+    /// Nil for a volume of another driver, or one whose node affinity names no node.
+    init?(_ volume: CoreV1.PersistentVolume?) {
+        guard let source = volume?.spec.persistentVolumeSource.csi, source.driver == CSI.LocalDriver.name else {
+            return nil
+        }
+        let terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []
+        let requirement = terms.flatMap(\.matchExpressions).first { $0.key == CSI.LocalDriver.nodeKey }
+        guard let node = requirement?.values.first else { return nil }
+        self.init(node: node, id: source.volumeHandle)
+    }
+
+    init?(snapshotHandle: String) {
+        let parts = snapshotHandle.split(separator: "/")
+        guard parts.count == 2 else { return nil }
+        self.init(node: String(parts[0]), id: String(parts[1]))
+    }
+}
+
+extension World {
+    /// The volume of a claim, if both say that they are bound to each other.
+    func boundVolume(of claim: CoreV1.PersistentVolumeClaim) -> CoreV1.PersistentVolume? {
+        let volume = self.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.spec.volumeName))
+        return claim.status.phase == "Bound" && volume?.spec.claimRef?.uid == claim.metadata.uid ? volume : nil
+    }
+}

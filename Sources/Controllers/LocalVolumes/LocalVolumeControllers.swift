@@ -1,0 +1,35 @@
+package import KubernetesAPI
+internal import Wire
+
+/// The controllers that do for the driver `local.martlet.io` what CSI's sidecars do for others, and their account.
+package enum LocalVolumeControllers {
+    /// The service account in `kube-system` that all of them have.
+    package static let account = "local-volume-controller"
+
+    /// The controllers.
+    package static var all: [any Controller] {
+        [
+            LocalVolumeProvisioner(), LocalVolumeReclaimer(), LocalVolumeResizer(), VolumeSnapshotController(),
+            SnapshotContentController(), SnapshotSourceController(),
+        ]
+    }
+
+    /// The rules of the account's role, which is none of Kubernetes' own.
+    package static var rules: [RBACV1.PolicyRule] {
+        let snapshots = SnapshotContract.group
+        let rules: [(group: String, resources: [String], verbs: [String])] = [
+            ("", ["persistentvolumes"], ["get", "create", "update", "patch", "delete"]),
+            ("", ["persistentvolumeclaims"], ["get", "patch"]),
+            ("", ["persistentvolumeclaims/status"], ["update"]),
+            ("", ["nodes/proxy"], ["create"]),
+            ("", ["events"], ["create", "patch", "update"]),
+            (snapshots, ["volumesnapshotclasses"], ["get", "list"]),
+            (snapshots, ["volumesnapshots"], ["get", "list", "patch"]),
+            (snapshots, ["volumesnapshotcontents"], ["get", "create", "patch", "delete"]),
+            (snapshots, ["volumesnapshots/status", "volumesnapshotcontents/status"], ["patch"]),
+        ]
+        return rules.map { rule in
+            RBACV1.PolicyRule { ($0.apiGroups, $0.resources, $0.verbs) = ([rule.group], rule.resources, rule.verbs) }
+        }
+    }
+}

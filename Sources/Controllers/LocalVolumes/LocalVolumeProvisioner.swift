@@ -1,0 +1,86 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import RPC
+internal import Wire
+
+/// The external-provisioner of the local driver: makes a volume for each claim that the binder has left to it.
+struct LocalVolumeProvisioner: Controller {
+    static let name = "local-volume-provisioner"
+    static let eventSource = CSI.LocalDriver.name
+    /// Holds a claim while a copy is made for it, so that one which is deleted meanwhile leaves no data behind. The
+    /// annotation of the same name has the node.
+    static let copying = "local.martlet.io/copying"
+
+    var watches: [Watch<ObjectKey>] {
+        [
+            .objects(CoreV1.PersistentVolumeClaim.self),
+            Watch(CoreV1.PersistentVolume.resource) { change, _ in
+                let claim = change.new.flatMap { CoreV1.PersistentVolume(underlying: $0).spec.claimRef }
+                return claim.map { [ObjectKey(namespace: $0.namespace, name: $0.name)] } ?? []
+            },
+            Watch(StorageV1.StorageClass.resource) { _, world in Self.waiting(world) },
+            DriverNode.watch { _, world in Self.waiting(world) },
+            .custom { resource, change, world in
+                guard resource.groupResource == SnapshotContract.snapshots.groupResource else { return [] }
+                return Self.waiting(world, namespace: change.metadata.namespace)
+            },
+        ]
+    }
+
+    private static func waiting(_ world: borrowing World, namespace: String? = nil) -> [ObjectKey] {
+        let claims = world.list(CoreV1.PersistentVolumeClaim.self, namespace: namespace)
+        return claims.filter { $0.spec.volumeName.isEmpty }.map { ObjectKey($0.metadata) }
+    }
+
+    func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
+        let isMade = world.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.provisionedName)) != nil
+        if isMade || claim.metadata.isDeleting || !claim.spec.volumeName.isEmpty {
+            guard claim.metadata.finalizers.contains(Self.copying) else { return Reconciliation() }
+            guard !isMade, claim.spec.volumeName != claim.provisionedName else { return Self.release(claim) }
+            return Self.abandonCopy(for: claim, world, now: now)
+        }
+        guard claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == CSI.LocalDriver.name,
+            let storageClass = world.get(
+                StorageV1.StorageClass.self,
+                ObjectKey(name: claim.spec.storageClassName ?? "")
+            ),
+            storageClass.provisioner == CSI.LocalDriver.name
+        else { return Reconciliation() }
+        return ClaimProvisioning(claim: claim, storageClass: storageClass, world: copy world, now: now).reconcile()
+    }
+
+    private static func abandonCopy(
+        for claim: CoreV1.PersistentVolumeClaim,
+        _ world: borrowing World,
+        now: Instant
+    ) -> Reconciliation {
+        let node = claim.metadata.annotations[Self.copying] ?? ""
+        let state = DriverNode(named: node, world)
+        guard state == .ready else { return state == .notReady ? Reconciliation() : Self.release(claim) }
+        let request = CSI.DeleteVolumeRequest { $0.volumeId = claim.provisionedName }
+        return Reconciliation(calling: CSI.ControllerService.deleteVolume, request, on: node) { answer in
+            guard case .failure(let status) = answer else { return Self.release(claim) }
+            return status.isUnderWay ? Reconciliation(pollingAfter: now) : Reconciliation(failure: status.eventText)
+        }
+    }
+
+    private static func release(_ claim: CoreV1.PersistentVolumeClaim) -> Reconciliation {
+        var annotations: JSONObject = [Self.copying: nil]
+        // The copy is where its source is. If the scheduler chose another node, this has it choose anew.
+        if claim.metadata.annotations[VolumeAnnotation.selectedNode] != claim.metadata.annotations[Self.copying] {
+            annotations[VolumeAnnotation.selectedNode] = .null
+        }
+        let changes: JSONObject = [
+            "finalizers": JSONValue(strings: claim.metadata.finalizers.filter { $0 != Self.copying }),
+            "annotations": .object(annotations),
+        ]
+        return Reconciliation([.patchMetadata(claim.metadata, in: CoreV1.PersistentVolumeClaim.resource, changes)])
+    }
+}
+
+extension CoreV1.PersistentVolumeClaim {
+    /// The name of the volume that is made for it, in the API and on the node.
+    var provisionedName: String { "pvc-\(self.metadata.uid)" }
+}

@@ -1,0 +1,154 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import RPC
+internal import Wire
+
+/// The csi-snapshotter of the local driver: has the node make and remove what a VolumeSnapshotContent stands for.
+struct SnapshotContentController: Controller {
+    static let name = "local-snapshotter"
+    static let eventSource = "csi-snapshotter \(CSI.LocalDriver.name)"
+
+    var watches: [Watch<ObjectKey>] {
+        [
+            .reading(CoreV1.PersistentVolume.self),
+            .custom { resource, change, _ in resource == SnapshotContract.contents ? [ObjectKey(change.metadata)] : []
+            },
+            DriverNode.watch { node, world in
+                let all: [MetaV1.ObjectMeta] = world[SnapshotContract.contents].all.map { $0[1] }
+                return all.filter { $0.annotations[CSI.LocalDriver.nodeKey] == node }.map(ObjectKey.init)
+            },
+        ]
+    }
+
+    func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        let world = copy world
+        return Reconciliation(reading: key, in: SnapshotContract.contents) { json in
+            guard let content = json.map(SnapshotObject.init), content.isOfLocalDriver else { return Reconciliation() }
+            return Decision(content: content, world: world, now: now).reconcile()
+        }
+    }
+}
+
+extension SnapshotContentController {
+    /// The decision for one content. Pure.
+    fileprivate struct Decision: Sendable {
+        let content: SnapshotObject
+        let world: World
+        let now: Instant
+
+        /// The snapshot's place; nil until the node of its volume is written down, which outlasts the volume.
+        private var handle: LocalHandle? {
+            if let given = self.content.source("snapshotHandle") { return LocalHandle(snapshotHandle: given) }
+            let node = self.content.metadata.annotations[CSI.LocalDriver.nodeKey]
+            return node.map { LocalHandle(node: $0, id: "snapshot-\(self.content.referenceUID ?? "")") }
+        }
+
+        func reconcile() -> Reconciliation {
+            let metadata = self.content.metadata
+            let isHeld = metadata.finalizers.contains(SnapshotContract.contentFinalizer)
+            if metadata.isDeleting { return isHeld ? self.deleteOnceUnbound() : Reconciliation() }
+            guard let handle = self.handle, isHeld, metadata.annotations[CSI.LocalDriver.nodeKey] != nil else {
+                return self.hold()
+            }
+            guard !self.content.isReady else { return Reconciliation() }
+            guard let volume = self.content.source("volumeHandle") else { return self.report(handle, [:]) }
+            guard let name = self.content.spec("volumeSnapshotClassName") else {
+                return self.create(handle, of: volume, parameters: [:])
+            }
+            return Reconciliation(reading: ObjectKey(name: name), in: SnapshotContract.classes) { json in
+                let members = json?["parameters"]?.object?.members ?? []
+                let parameters = Dictionary(members.map { ($0.key, $0.value.string ?? "") }) { first, _ in first }
+                return self.create(handle, of: volume, parameters: parameters)
+            }
+        }
+
+        private func hold() -> Reconciliation {
+            let id = self.content.source("volumeHandle")
+            let volumes = self.world.list(CoreV1.PersistentVolume.self).lazy.compactMap { LocalHandle($0) }
+            guard let node = (self.handle ?? volumes.first { $0.id == id })?.node else {
+                return self.failedToCreate(
+                    id.map { "no PersistentVolume has the handle \($0)" } ?? "handle is not NODE/ID"
+                )
+            }
+            let finalizer = SnapshotContract.contentFinalizer
+            let changes: JSONObject = [
+                "finalizers": JSONValue(
+                    strings: self.content.metadata.finalizers.filter { $0 != finalizer } + [finalizer]
+                ),
+                "annotations": [CSI.LocalDriver.nodeKey: .string(node)],
+            ]
+            return Reconciliation([.patchMetadata(self.content.metadata, in: SnapshotContract.contents, changes)])
+        }
+
+        private func create(_ handle: LocalHandle, of volume: String, parameters: [String: String]) -> Reconciliation {
+            if let obstacle = DriverNode(named: handle.node, self.world).obstacle(handle.node) {
+                return self.failedToCreate(obstacle)
+            }
+            let request = CSI.CreateSnapshotRequest {
+                ($0.name, $0.sourceVolumeId, $0.parameters) = (handle.id, volume, parameters)
+            }
+            return Reconciliation(calling: CSI.ControllerService.createSnapshot, request, on: handle.node) { answer in
+                switch answer {
+                case .success(let response):
+                    let time = response.snapshot.creationTime
+                    let created = time.seconds &* 1_000_000_000 &+ Int64(time.nanos)
+                    let size = max(0, response.snapshot.sizeBytes)
+                    return self.report(handle, ["creationTime": .integer(created), "restoreSize": .integer(size)])
+                case .failure(let status) where status.isUnderWay: return Reconciliation(pollingAfter: self.now)
+                case .failure(let status):
+                    return self.failedToCreate(
+                        "failed to take snapshot of the volume \(volume): \"\(status.eventText)\""
+                    )
+                }
+            }
+        }
+
+        private func report(_ handle: LocalHandle, _ facts: JSONObject) -> Reconciliation {
+            var status = facts
+            status["snapshotHandle"] = .string(handle.snapshotHandle)
+            status["readyToUse"] = true
+            status["error"] = .null
+            return Reconciliation(self.content.settingStatus(status, in: SnapshotContract.contents))
+        }
+
+        /// A content that is deleted before its snapshot stays as long as that.
+        private func deleteOnceUnbound() -> Reconciliation {
+            guard let uid = self.content.referenceUID,
+                self.content.metadata.annotations[SnapshotContract.beingDeleted] == nil
+            else { return self.delete() }
+            return Reconciliation(reading: self.content.referenceKey, in: SnapshotContract.snapshots) { json in
+                json?["metadata"]?["uid"]?.string == uid ? Reconciliation() : self.delete()
+            }
+        }
+
+        private func delete() -> Reconciliation {
+            let (finalizer, metadata) = (SnapshotContract.contentFinalizer, self.content.metadata)
+            let release = Reconciliation(
+                Write.setting(finalizer, to: false, on: metadata, in: SnapshotContract.contents)
+            )
+            guard self.content.spec("deletionPolicy") == "Delete", let handle = self.handle else { return release }
+            let node = DriverNode(named: handle.node, self.world)
+            guard node != .gone else { return release }
+            let failed: @Sendable (String) -> Reconciliation = {
+                let text = "Failed to delete snapshot: \($0)"
+                return Reconciliation(failing: self.content.reference, reason: "SnapshotDeleteError", text)
+            }
+            if let obstacle = node.obstacle(handle.node) { return failed(obstacle) }
+            let request = CSI.DeleteSnapshotRequest { $0.snapshotId = handle.id }
+            return Reconciliation(calling: CSI.ControllerService.deleteSnapshot, request, on: handle.node) { answer in
+                guard case .failure(let status) = answer else { return release }
+                return status.isUnderWay ? Reconciliation(pollingAfter: self.now) : failed(status.eventText)
+            }
+        }
+
+        private func failedToCreate(_ reason: String) -> Reconciliation {
+            self.content.failing(
+                in: SnapshotContract.contents,
+                reason: "SnapshotContentCheckandUpdateFailed",
+                "Failed to check and update snapshot content: \(reason)",
+                now: self.now
+            )
+        }
+    }
+}

@@ -1,0 +1,124 @@
+internal import Core
+internal import RPC
+internal import Wire
+
+/// CSI's Controller service, for the volumes of this node.
+extension LocalVolumeDriver {
+    /// The size of a volume for which none is asked.
+    private static let defaultBytes: Int64 = 1 << 30
+
+    func serveController(on router: GRPCRouter) {
+        typealias Service = CSI.ControllerService
+        router.register(Service.createVolume) { request, _ in try await self.create(request) }
+        router.register(Service.createSnapshot) { request, _ in try await self.create(request) }
+        router.register(Service.controllerExpandVolume) { request, _ in try await self.expand(request) }
+        router.register(Service.validateVolumeCapabilities) { request, _ in try await self.validate(request) }
+        router.register(Service.deleteVolume) { request, _ in
+            try await self.delete(self.item(.volume, request.volumeId))
+            return CSI.DeleteVolumeResponse()
+        }
+        router.register(Service.deleteSnapshot) { request, _ in
+            try await self.delete(self.item(.snapshot, request.snapshotId))
+            return CSI.DeleteSnapshotResponse()
+        }
+        router.register(Service.controllerGetCapabilities) { _, _ in
+            let types: [CSI.ControllerServiceCapability.RPC.TypeValue] = [
+                .createDeleteVolume, .createDeleteSnapshot, .cloneVolume, .expandVolume, .singleNodeMultiWriter,
+            ]
+            return CSI.ControllerGetCapabilitiesResponse {
+                $0.capabilities = types.map { type in CSI.ControllerServiceCapability { $0.rpc.type = type } }
+            }
+        }
+    }
+
+    func create(_ request: CSI.CreateVolumeRequest) async throws -> CSI.CreateVolumeResponse {
+        let item = try self.item(.volume, request.name)
+        try Self.check(request.volumeCapabilities)
+        try Self.check(parameters: request.parameters)
+        let requisite = request.accessibilityRequirements.requisite
+        guard requisite.isEmpty || requisite.contains(where: { $0.segments == self.topology.segments }) else {
+            throw GRPCStatus(.resourceExhausted, "node \(self.configuration.nodeName) is not in the requisite topology")
+        }
+        let source = try self.source(request.volumeContentSource)
+        let size = try Self.size(request.capacityRange) ?? (source == nil ? Self.defaultBytes : nil)
+        let record = try await self.operations.run(writing: item, reading: source, isLengthy: source != nil) {
+            try self.shelf.create(item, sizeBytes: size, from: source)
+        }
+        return CSI.CreateVolumeResponse {
+            $0.volume.volumeId = item.id
+            $0.volume.capacityBytes = record.sizeBytes
+            $0.volume.accessibleTopology = [self.topology]
+            if source != nil { $0.volume.contentSource = request.volumeContentSource }
+        }
+    }
+
+    func create(_ request: CSI.CreateSnapshotRequest) async throws -> CSI.CreateSnapshotResponse {
+        let (item, source) = (try self.item(.snapshot, request.name), try self.item(.volume, request.sourceVolumeId))
+        try Self.check(parameters: request.parameters)
+        let record = try await self.operations.run(writing: item, reading: source, isLengthy: true) {
+            try self.shelf.create(item, sizeBytes: nil, from: source)
+        }
+        let created = Instant(nanosecondsSinceEpoch: record.created)
+        return CSI.CreateSnapshotResponse {
+            $0.snapshot.snapshotId = item.id
+            $0.snapshot.sourceVolumeId = source.id
+            $0.snapshot.sizeBytes = record.sizeBytes
+            $0.snapshot.creationTime.seconds = created.secondsSinceEpoch
+            $0.snapshot.creationTime.nanos = created.nanosecondOfSecond
+            $0.snapshot.readyToUse = true
+        }
+    }
+
+    func expand(_ request: CSI.ControllerExpandVolumeRequest) async throws -> CSI.ControllerExpandVolumeResponse {
+        let item = try self.item(.volume, request.volumeId)
+        guard let size = try Self.size(request.capacityRange) else {
+            throw GRPCStatus(.invalidArgument, "capacity range missing in request")
+        }
+        let record = try await self.operations.run(writing: item) { try self.shelf.expand(item, toBytes: size) }
+        return CSI.ControllerExpandVolumeResponse { $0.capacityBytes = record.sizeBytes }
+    }
+
+    func delete(_ item: ShelfItem) async throws {
+        try await self.operations.run(writing: item, isLengthy: true) { try self.shelf.delete(item) }
+    }
+
+    private func validate(
+        _ request: CSI.ValidateVolumeCapabilitiesRequest
+    ) async throws -> CSI.ValidateVolumeCapabilitiesResponse {
+        let item = try self.item(.volume, request.volumeId)
+        _ = try await self.operations.run(reading: item) { try item.requiredRecord() }
+        do {
+            try Self.check(request.volumeCapabilities)
+        } catch {
+            return CSI.ValidateVolumeCapabilitiesResponse { $0.message = error.message }
+        }
+        return CSI.ValidateVolumeCapabilitiesResponse { $0.confirmed.volumeCapabilities = request.volumeCapabilities }
+    }
+
+    private func source(_ source: CSI.VolumeContentSource) throws -> ShelfItem? {
+        if !source.snapshot.snapshotId.isEmpty { return try self.item(.snapshot, source.snapshot.snapshotId) }
+        return source.volume.volumeId.isEmpty ? nil : try self.item(.volume, source.volume.volumeId)
+    }
+
+    /// Nil if the range leaves it open.
+    private static func size(_ range: CSI.CapacityRange) throws(GRPCStatus) -> Int64? {
+        let (least, most) = (range.requiredBytes, range.limitBytes)
+        guard least >= 0, most == 0 || most >= least else {
+            throw GRPCStatus(.outOfRange, "no size is between \(least) and \(most) bytes")
+        }
+        return [least, most].first { $0 > 0 }
+    }
+
+    private static func check(_ capabilities: [CSI.VolumeCapability]) throws(GRPCStatus) {
+        guard !capabilities.isEmpty else {
+            throw GRPCStatus(.invalidArgument, "volume capabilities missing in request")
+        }
+        for capability in capabilities { _ = try capability.mountFlags() }
+    }
+
+    /// The driver has none, and one that is ignored would be a promise that nobody keeps.
+    private static func check(parameters: [String: String]) throws(GRPCStatus) {
+        guard let name = parameters.keys.filter({ !$0.hasPrefix("csi.storage.k8s.io/") }).min() else { return }
+        throw GRPCStatus(.invalidArgument, "unknown parameter \"\(name)\"")
+    }
+}

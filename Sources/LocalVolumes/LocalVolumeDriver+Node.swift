@@ -1,0 +1,81 @@
+internal import Linux
+internal import RPC
+internal import Wire
+
+/// CSI's Node service. Nothing is staged: a pod's directory is bound to the volume's.
+extension LocalVolumeDriver {
+    func serveNode(on router: GRPCRouter) {
+        typealias Service = CSI.NodeService
+        router.register(Service.nodeGetInfo) { _, _ in
+            CSI.NodeGetInfoResponse {
+                $0.nodeId = self.configuration.nodeName
+                $0.accessibleTopology = self.topology
+            }
+        }
+        router.register(Service.nodeGetCapabilities) { _, _ in
+            CSI.NodeGetCapabilitiesResponse {
+                $0.capabilities = [
+                    CSI.NodeServiceCapability { $0.rpc.type = .getVolumeStats },
+                    CSI.NodeServiceCapability { $0.rpc.type = .singleNodeMultiWriter },
+                ]
+            }
+        }
+        router.register(Service.nodePublishVolume) { request, _ in
+            let (item, target) = (try self.item(.volume, request.volumeId), try Self.path(request.targetPath))
+            let flags = try request.volumeCapability.mountFlags().union(request.readonly ? .readOnly : [])
+            try await self.operations.run(reading: item) { try self.shelf.publish(item, at: target, flags: flags) }
+            return CSI.NodePublishVolumeResponse()
+        }
+        router.register(Service.nodeUnpublishVolume) { request, _ in
+            let target = try Self.path(request.targetPath)
+            try await self.operations.run { try self.shelf.unpublish(at: target) }
+            return CSI.NodeUnpublishVolumeResponse()
+        }
+        router.register(Service.nodeGetVolumeStats) { request, _ in try await self.usage(request) }
+    }
+
+    /// Under a project quota the kernel reports that; else the volume has what its disk has.
+    private func usage(_ request: CSI.NodeGetVolumeStatsRequest) async throws -> CSI.NodeGetVolumeStatsResponse {
+        let item = try self.item(.volume, request.volumeId)
+        let disk = try await self.operations.run {
+            _ = try item.requiredRecord()
+            return try self.shelf.system.usage(ofFileSystemAt: item.data)
+        }
+        let rows: [(CSI.VolumeUsage.Unit, UInt64, UInt64)] = [
+            (.bytes, disk.capacityBytes, disk.availableBytes), (.inodes, disk.inodes, disk.inodesFree),
+        ]
+        return CSI.NodeGetVolumeStatsResponse {
+            $0.usage = rows.map { unit, total, available in
+                CSI.VolumeUsage {
+                    $0.unit = unit
+                    $0.total = Int64(clamping: total)
+                    $0.available = Int64(clamping: available)
+                    $0.used = max(0, $0.total - $0.available)
+                }
+            }
+        }
+    }
+
+    private static func path(_ text: String) throws -> String {
+        guard text.hasPrefix("/") else { throw GRPCStatus(.invalidArgument, "target path \"\(text)\" is not absolute") }
+        return text
+    }
+}
+
+extension CSI.VolumeCapability {
+    /// The flags of the bind mount. Throws for what a directory cannot be. All access modes are possible, since the
+    /// volume's topology brings all its pods to one node.
+    func mountFlags() throws(GRPCStatus) -> MountFlags {
+        guard self.underlying.has(2) else {
+            throw GRPCStatus(.invalidArgument, "volumes are directories: volumeMode Block is not supported")
+        }
+        let possible: MountFlags = [
+            .readOnly, .noSetUserID, .noDevices, .noExecution, .noAccessTime, .relativeAccessTime,
+        ]
+        let options = self.mount.mountFlags
+        for option in options where !(MountFlags.option(option)?.adding.isSubset(of: possible) ?? false) {
+            throw GRPCStatus(.invalidArgument, "mount option \"\(option)\" is not supported")
+        }
+        return Mount(source: "", target: "", type: "", options: options).flags
+    }
+}

@@ -1,0 +1,137 @@
+internal import Core
+internal import Linux
+internal import RPC
+
+/// The volumes and snapshots of one node. Every function blocks, may be repeated, and may be cut off at any point; the
+/// caller sees to it that no two work on one item at a time.
+struct VolumeShelf: Sendable {
+    /// Projects far from those that administrators and Kubernetes' kubelet give out.
+    private static let projects: ClosedRange<UInt32> = 1 << 30...(1 << 31) - 1
+    private static let projectAttemptsMax = 100
+
+    let root: String
+    let system: any SystemCalls
+    let clock: any WallClock
+    /// Ends a copy that is under way.
+    let isCancelled: @Sendable () -> Bool
+
+    /// Makes an item, empty or as a copy.
+    /// - Parameter sizeBytes: nil for that of the source.
+    func create(_ item: ShelfItem, sizeBytes: Int64?, from source: ShelfItem?) throws -> ShelfRecord {
+        if let found = try item.record() {
+            guard found.source == source?.title ?? "" else {
+                throw GRPCStatus(.alreadyExists, "\(item.title) exists, and has another source")
+            }
+            // A claim's request may have been raised since.
+            return try sizeBytes.map { try self.expand(item, toBytes: $0) } ?? found
+        }
+        let least = try source?.requiredRecord().sizeBytes ?? 0
+        let record = ShelfRecord(
+            sizeBytes: sizeBytes ?? least,
+            source: source?.title ?? "",
+            created: self.clock.now().nanosecondsSinceEpoch
+        )
+        guard record.sizeBytes >= least else {
+            let text = "requested size \(record.sizeBytes) is less than the size \(least) of \(record.source)"
+            throw GRPCStatus(.outOfRange, text)
+        }
+        // An attempt that was cut off may have left a part.
+        try Files.removeTree(item.directory)
+        try self.requireRoom(toCopy: source)
+        do {
+            return try self.fill(item, record, from: source)
+        } catch {
+            try? Files.removeTree(item.directory)
+            throw error
+        }
+    }
+
+    private func requireRoom(toCopy source: ShelfItem?) throws {
+        try Files.makeRestricted(self.root)
+        var disk = try self.system.usage(ofFileSystemAt: self.root)
+        let (free, needed) = (disk.availableBytes, source.map { DirectoryUsage.of($0.data).bytes } ?? 0)
+        disk.availableBytes -= min(free, UInt64(clamping: needed))
+        guard disk.isFull else { return }
+        let copy = source == nil ? "" : ", and the copy takes \(needed)"
+        throw GRPCStatus(.resourceExhausted, "no space left in \(self.root): \(free) bytes are free\(copy)")
+    }
+
+    private func fill(_ item: ShelfItem, _ record: ShelfRecord, from source: ShelfItem?) throws -> ShelfRecord {
+        var record = record
+        try Files.makeDirectories(item.data, mode: 0o700)
+        // Pods run as any user. The directories above keep out the node's own.
+        try Files.setMode(item.data, 0o777)
+        let quota = item.kind == .volume ? ProjectQuota(directory: self.root) : nil
+        if let quota {
+            record.project = try Self.freeProject(quota)
+            try quota.assign(item.data, to: record.project)
+        }
+        if let source {
+            try TreeCopy.copy(source.data, to: item.data, isCancelled: self.isCancelled)
+            try Descriptor(path: item.data, [.readOnly, .directory]).syncFileSystem()
+        }
+        try quota?.limit(record.project, toBytes: UInt64(clamping: record.sizeBytes))
+        try item.save(record)
+        try Descriptor(path: Files.parent(item.directory), [.readOnly, .directory]).sync()
+        return record
+    }
+
+    private static func freeProject(_ quota: ProjectQuota) throws -> UInt32 {
+        for _ in 0..<Self.projectAttemptsMax {
+            let project = UInt32.random(in: Self.projects)
+            if try quota.usage(of: project) == (0, 0) { return project }
+        }
+        throw GRPCStatus(.resourceExhausted, "no project ID is free for a quota")
+    }
+
+    /// Raises a volume's size; one that is larger stays so.
+    func expand(_ item: ShelfItem, toBytes size: Int64) throws -> ShelfRecord {
+        var record = try item.requiredRecord()
+        guard size > record.sizeBytes else { return record }
+        record.sizeBytes = size
+        try self.limit(record.project, toBytes: size)
+        try item.save(record)
+        return record
+    }
+
+    /// Removes an item with its data, which needs no free space. One that is gone is no error.
+    func delete(_ item: ShelfItem) throws {
+        let mounts = item.kind == .volume ? try self.system.mountTable().entries : []
+        if let mount = mounts.first(where: { $0.root.hasSuffix("/\(item.id)/data") }) {
+            throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
+        }
+        if let record = try? item.record() { try self.limit(record.project, toBytes: 0) }
+        // First, so that no half of the data counts as a volume.
+        try Files.remove(item.recordPath)
+        try Files.removeTree(item.directory)
+    }
+
+    private func limit(_ project: UInt32, toBytes size: Int64) throws {
+        guard project != 0 else { return }
+        try ProjectQuota(directory: self.root)?.limit(project, toBytes: UInt64(clamping: size))
+    }
+
+    // MARK: Mounting
+
+    /// Binds a volume to a pod's directory. A volume that is missing is never made anew here: a database would start
+    /// empty only because its disk is not mounted.
+    func publish(_ item: ShelfItem, at target: String, flags: MountFlags) throws {
+        _ = try item.requiredRecord()
+        guard try !self.isMounted(target) else { return }
+        try Files.makeDirectories(target, mode: 0o750)
+        // Flags of its own replace all that the mount would have of the disk's.
+        let kept = Mount(source: "", target: "", type: "", options: try MountFlags.lockedOptions(of: item.data))
+        try self.system.mount(Mount(source: item.data, target: target, flags: [flags, kept.flags, .bind]))
+    }
+
+    func unpublish(at target: String) throws {
+        if try self.isMounted(target) { try self.system.unmount(target) }
+        try Files.removeDirectory(target)
+    }
+
+    private func isMounted(_ target: String) throws -> Bool {
+        // The table has paths without links.
+        guard let path = (try? Descriptor(path: target, [.pathOnly, .noFollow]))?.path else { return false }
+        return try self.system.mountTable().entries.contains { $0.target == path }
+    }
+}
