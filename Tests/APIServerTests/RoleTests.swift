@@ -237,6 +237,45 @@ struct RoleTests {
         }
     }
 
+    @Test func nodesReadEphemeralClaimsAndTheSecretsOfBoundVolumes() async throws {
+        try await TestServer.run { server in
+            let core = "/api/v1/namespaces/default"
+            _ = try await server.send("POST", core + "/serviceaccounts", #"{"metadata":{"name":"default"}}"#)
+            let spec = #""accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1"}}"#
+            let pod = """
+                {"metadata":{"name":"p"},"spec":{"nodeName":"n","containers":[{"name":"c","image":"i"}],
+                "volumes":[{"name":"v","ephemeral":{"volumeClaimTemplate":{"spec":{\(spec)}}}}]}}
+                """
+            #expect(try await server.send("POST", core + "/pods", pod).status == 201)
+            let body = #"{"metadata":{"name":"p-v"},"spec":{\#(spec),"volumeName":"pv"}}"#
+            let uid = try await server.send("POST", core + "/persistentvolumeclaims", body)["metadata.uid"]?.string
+            func volume(_ claimRef: String) -> String {
+                """
+                {"metadata":{"name":"pv"},"spec":{"accessModes":["ReadWriteOnce"],"capacity":{"storage":"1"},\(claimRef)
+                "csi":{"driver":"d","volumeHandle":"h","nodeStageSecretRef":{"namespace":"kube-system","name":"s"}}}}
+                """
+            }
+            #expect(try await server.send("POST", "/api/v1/persistentvolumes", volume("")).status == 201)
+            let node = try TestServer.client(
+                server.port,
+                server.authority,
+                user: "system:node:n",
+                groups: ["system:nodes"]
+            )
+            func get(_ path: String) async throws -> Int { try await TestServer.send(node, "GET", path).status }
+            #expect(try await get(core + "/persistentvolumeclaims/p-v") == 200)
+            let secrets = "/api/v1/namespaces/kube-system/secrets"
+            _ = try await server.send("POST", secrets, #"{"metadata":{"name":"s"}}"#)
+            #expect(try await get(secrets + "/s") == 403)
+            let bound = volume(#""claimRef":{"namespace":"default","name":"p-v","uid":"\#(uid ?? "")"},"#)
+            #expect(try await server.send("PUT", "/api/v1/persistentvolumes/pv", bound).status == 200)
+            #expect(try await get(secrets + "/s") == 200)
+            #expect(try await get(secrets + "/other") == 403)
+            #expect(try await get(core + "/secrets/s") == 403)
+            await node.shutdown()
+        }
+    }
+
     @Test func modesDecide() async throws {
         try await TestServer.run {
             $0.authorizationModes = ["AlwaysAllow"]

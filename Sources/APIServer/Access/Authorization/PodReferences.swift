@@ -4,7 +4,6 @@ internal import KubernetesAPI
 struct PodReferences {
     private(set) var secrets: Set<String> = []
     private(set) var configMaps: Set<String> = []
-    private(set) var claims: Set<String> = []
     /// The pod mounts bundles of trusted authorities.
     private(set) var usesTrustBundles = false
 
@@ -17,13 +16,11 @@ struct PodReferences {
         }
         self.secrets.remove("")
         self.configMaps.remove("")
-        self.claims.remove("")
     }
 
     private mutating func read(_ source: CoreV1.VolumeSource) {
         if let secret = source.secret { self.secrets.insert(secret.secretName) }
         if let map = source.configMap { self.configMaps.insert(map.localObjectReference.name) }
-        if let claim = source.persistentVolumeClaim { self.claims.insert(claim.claimName) }
         for part in source.projected?.sources ?? [] {
             if let secret = part.secret { self.secrets.insert(secret.localObjectReference.name) }
             if let map = part.configMap { self.configMaps.insert(map.localObjectReference.name) }

@@ -153,7 +153,9 @@ struct NodeRestriction: AdmissionStep {
         if !references.secrets.isEmpty { return "secrets" }
         if !references.configMaps.isEmpty { return "configmaps" }
         if references.usesTrustBundles { return "clustertrustbundles" }
-        return spec.volumes.contains { $0.volumeSource.persistentVolumeClaim != nil } ? "persistentvolumeclaims" : nil
+        let sources = spec.volumes.map(\.volumeSource)
+        let hasClaims = sources.contains { $0.persistentVolumeClaim != nil || $0.ephemeral != nil }
+        return hasClaims ? "persistentvolumeclaims" : nil
     }
 
     private static func admitNode(_ node: String, _ attributes: AdmissionAttributes) throws {

@@ -23,8 +23,7 @@ struct NodeAuthorizer: Authorizer {
         guard !node.isEmpty else { return .noOpinion("unknown node for user \(GoQuote.quote(request.user.name))") }
         if request.isResourceRequest {
             switch (request.group, request.resource) {
-            case ("", "secrets"):
-                return try await self.readNamed(node: node, request: request) { $0.secrets.contains(request.name) }
+            case ("", "secrets"): return try await self.decideSecret(node, request)
             case ("", "configmaps"):
                 return try await self.readNamed(node: node, request: request) { $0.configMaps.contains(request.name) }
             case ("", "persistentvolumeclaims"): return try await self.decideClaim(node, request)
@@ -73,6 +72,30 @@ struct NodeAuthorizer: Authorizer {
         guard request.subresource.isEmpty else { return .noOpinion("cannot read subresource") }
         guard !request.namespace.isEmpty else { return .noOpinion("can only read namespaced object of this type") }
         return try await self.related(to: node, request: request, where: isSuch)
+    }
+
+    /// The secrets of a node's pods, and those that their CSI volumes need to be mounted and expanded.
+    private func decideSecret(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
+        let decision = try await self.readNamed(node: node, request: request) { $0.secrets.contains(request.name) }
+        guard decision == Self.unrelated(node) else { return decision }
+        for (namespace, name) in self.pods.claims(of: node) {
+            // Anybody may name a volume in a claim; only one that is bound in return counts.
+            guard
+                let claim = try await self.stored.find(
+                    CoreV1.PersistentVolumeClaim.self,
+                    namespace: namespace,
+                    name: name
+                ),
+                !claim.spec.volumeName.isEmpty,
+                let volume = try await self.stored.find(CoreV1.PersistentVolume.self, name: claim.spec.volumeName),
+                volume.spec.claimRef?.uid == claim.metadata.uid, let source = volume.spec.persistentVolumeSource.csi
+            else { continue }
+            let secrets = [source.nodeStageSecretRef, source.nodePublishSecretRef, source.nodeExpandSecretRef]
+            if secrets.contains(where: { $0?.namespace == request.namespace && $0?.name == request.name }) {
+                return .allowed()
+            }
+        }
+        return decision
     }
 
     private func decideClaim(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {

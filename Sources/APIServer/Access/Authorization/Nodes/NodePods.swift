@@ -28,7 +28,7 @@ final class NodePods: Sendable {
             self.account = pod.spec.serviceAccountName
             self.secrets = references.secrets
             self.configMaps = references.configMaps
-            self.claims = references.claims
+            self.claims = Set(pod.spec.volumes.compactMap(pod.claimName(of:)))
             self.revision = Int64(pod.metadata.resourceVersion) ?? 0
         }
     }
