@@ -84,7 +84,8 @@ final class KubeletSession: Sendable {
             cluster: pods,
             resources: try ResourceManager(configuration, logger: logger),
             csi: CSIMounter(
-                drivers: CSIDrivers(clock: clock, logger: logger) { [client] name, info in
+                drivers: CSIDrivers(root: configuration.rootDirectory, clock: clock, logger: logger) {
+                    [client] name, info in
                     guard let client else { return }
                     try await CSINodeRecorder(client: client, nodeName: node.name, clock: clock).record(name, info)
                 },

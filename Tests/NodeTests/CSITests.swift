@@ -20,10 +20,16 @@ import Wire
             try await runtime.importBusybox()
             let root = runtime.scratch + "/kubelet"
             let registry = root + "/plugins_registry"
-            let driver = TestCSIDriver(directory: runtime.scratch + "/disks", socket: registry + "/dir.sock")
+            // As a driver of a manifest has it: by a link.
+            let link = runtime.scratch + "/link"
+            try Files.makeDirectories(root)
+            try Files.replaceLink(link, with: root)
+            let driver = TestCSIDriver(directory: runtime.scratch + "/disks", root: link)
             for name in ["v1", "ephemeral"] { try Files.makeDirectories("\(driver.directory)/\(name)") }
             let announced = Mutex<[String]>([])
-            let drivers = CSIDrivers(clock: SystemWallClock(), logger: RuntimeFixture.logger) { name, info in
+            let drivers = CSIDrivers(root: root, clock: SystemWallClock(), logger: RuntimeFixture.logger) {
+                name,
+                info in
                 announced.withLock { $0.append("\(name) \(info.map(\.nodeId) ?? "gone")") }
             }
             let cluster = KubeletFixture.Cluster()

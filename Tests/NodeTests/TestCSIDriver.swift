@@ -25,11 +25,13 @@ final class TestCSIDriver: Sendable {
     let state = Mutex(State())
     /// Where the volumes are.
     let directory: String
-    private let socket: String
+    /// The kubelet's directory, outside of which the driver sees nothing, as if it ran in a container.
+    private let root: String
+    private var socket: String { self.root + "/plugins_registry/dir.sock" }
 
-    init(directory: String, socket: String) {
+    init(directory: String, root: String) {
         self.directory = directory
-        self.socket = socket
+        self.root = root
     }
 
     var calls: [String] { self.state.withLock { $0.calls } }
@@ -148,6 +150,8 @@ final class TestCSIDriver: Sendable {
     }
 
     private func isMounted(_ target: String) throws -> Bool {
-        try LinuxSystemCalls().mountTable().entries.contains { $0.target == target }
+        guard target.hasPrefix(self.root + "/") else { throw GRPCStatus(.notFound, "\(target) is out of reach") }
+        let real = (Files.linkTarget(self.root) ?? self.root) + target.dropFirst(self.root.count)
+        return try LinuxSystemCalls().mountTable().entries.contains { $0.target == real }
     }
 }

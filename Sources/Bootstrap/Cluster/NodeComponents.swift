@@ -133,6 +133,7 @@ struct NodeComponents: Sendable {
     }
 
     private func runKubelet() async throws {
+        await Cluster.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
         var configuration = Kubelet.Configuration(
             nodeName: self.options.nodeName,
             nodeIPs: [self.options.nodeAddress],

@@ -131,6 +131,7 @@ struct ClusterTeardown {
             try Files.remove(kubeconfig)
             if self.options.suffix.isEmpty { rmdir("/etc/martlet") }
         }
+        try KubeletLink(self.options)?.remove()
         // The directory for state may lie in the one for data.
         let left = try self.plan.parts.reversed().flatMap { try $0.remove() }
         return left + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])

@@ -7,11 +7,13 @@ internal import Wire
 struct CSIDriverClient: Sendable {
     private let http: HTTPClient
     private let rpc: GRPCClient
+    private let alias: CSIRootAlias?
 
     /// Timeout of every CSI call.
     private static let timeout = Duration.seconds(120)
 
-    init(socket: String, logger: Logger) throws {
+    init(socket: String, alias: CSIRootAlias? = nil, logger: Logger) throws {
+        self.alias = alias
         self.http = try HTTPClient(endpoint: .unix(path: socket), logger: logger)
         self.rpc = GRPCClient(http: self.http)
     }
@@ -28,6 +30,14 @@ struct CSIDriverClient: Sendable {
         }
     }
 
+    /// The request with the kubelet's paths in it as the driver knows them.
+    private func aliased<Request>(_ request: Request, _ paths: WritableKeyPath<Request, String>...) -> Request {
+        guard let alias = self.alias else { return request }
+        var request = request
+        for path in paths { request[keyPath: path] = alias.path(request[keyPath: path]) }
+        return request
+    }
+
     /// The node's identity according to the driver (`NodeGetInfo`).
     func nodeInfo() async throws(CRIError) -> CSI.NodeGetInfoResponse {
         try await self.call(CSI.NodeService.nodeGetInfo, CSI.NodeGetInfoRequest())
@@ -41,7 +51,7 @@ struct CSIDriverClient: Sendable {
 
     /// Readies a volume for all pods of the node.
     func stage(_ request: CSI.NodeStageVolumeRequest) async throws(CRIError) {
-        _ = try await self.call(CSI.NodeService.nodeStageVolume, request)
+        _ = try await self.call(CSI.NodeService.nodeStageVolume, self.aliased(request, \.stagingTargetPath))
     }
 
     func unstage(volume: String, at path: String) async throws(CRIError) {
@@ -49,11 +59,12 @@ struct CSIDriverClient: Sendable {
             $0.volumeId = volume
             $0.stagingTargetPath = path
         }
-        _ = try await self.call(CSI.NodeService.nodeUnstageVolume, request)
+        _ = try await self.call(CSI.NodeService.nodeUnstageVolume, self.aliased(request, \.stagingTargetPath))
     }
 
     /// Shows a volume to one pod.
     func publish(_ request: CSI.NodePublishVolumeRequest) async throws(CRIError) {
+        let request = self.aliased(request, \.stagingTargetPath, \.targetPath)
         _ = try await self.call(CSI.NodeService.nodePublishVolume, request)
     }
 
@@ -62,16 +73,18 @@ struct CSIDriverClient: Sendable {
             $0.volumeId = volume
             $0.targetPath = path
         }
-        _ = try await self.call(CSI.NodeService.nodeUnpublishVolume, request)
+        _ = try await self.call(CSI.NodeService.nodeUnpublishVolume, self.aliased(request, \.targetPath))
     }
 
     /// A volume's usage, in bytes and inodes.
     func usage(_ request: CSI.NodeGetVolumeStatsRequest) async throws(CRIError) -> [CSI.VolumeUsage] {
-        try await self.call(CSI.NodeService.nodeGetVolumeStats, request).usage
+        let request = self.aliased(request, \.stagingTargetPath, \.volumePath)
+        return try await self.call(CSI.NodeService.nodeGetVolumeStats, request).usage
     }
 
     /// Has a volume that has become larger show it.
     func expand(_ request: CSI.NodeExpandVolumeRequest) async throws(CRIError) {
+        let request = self.aliased(request, \.stagingTargetPath, \.volumePath)
         _ = try await self.call(CSI.NodeService.nodeExpandVolume, request)
     }
 

@@ -24,14 +24,18 @@ final class CSIDrivers: Sendable {
     private let drivers = Mutex<[String: Driver]>([:])
     /// Told of drivers that come and go: who the node is to them; nil when one is gone.
     private let announce: @Sendable (String, CSI.NodeGetInfoResponse?) async throws -> Void
+    /// The kubelet's.
+    private let root: String
     private let clock: any WallClock
     private let logger: Logger
 
     init(
+        root: String,
         clock: any WallClock,
         logger: Logger,
         announce: @escaping @Sendable (String, CSI.NodeGetInfoResponse?) async throws -> Void
     ) {
+        self.root = root
         self.logger = logger
         self.announce = announce
         self.clock = clock
@@ -39,7 +43,8 @@ final class CSIDrivers: Sendable {
 
     /// Takes in a driver; an earlier one of its name goes.
     func add(_ name: String, socket: String) async throws {
-        let client = try CSIDriverClient(socket: socket, logger: self.logger)
+        let alias = try await FileThreads.run { CSIRootAlias(root: self.root, endpoint: socket) }
+        let client = try CSIDriverClient(socket: socket, alias: alias, logger: self.logger)
         do {
             let driver = Driver(
                 name: name,
