@@ -1,4 +1,5 @@
 import KubernetesAPI
+import Linux
 import TestSupport
 import Testing
 import Wire
@@ -61,7 +62,7 @@ struct LocalVolumeTests {
             echo $1 starts
         }
         echo "== fresh"; eventually starts 1 || k get events
-        k exec db-0 -- stat -c %u:%g /data/log
+        k exec db-0 -- ls -ln /data/log | awk '{ print $3 ":" $4 }'
         k get pvc --no-headers | awk '{ print $1, $2, $4, $5, $6 }'
         echo "== pods deleted"; k delete pods -l app=db >/dev/null; eventually starts 2
         echo "== killed"
@@ -120,8 +121,9 @@ struct LocalVolumeTests {
         k exec a -- sh -c 'cat /dev/zero > /v/big' | grep -o 'No space left on device'
         claim late 1Mi; pod late late; snapshot big a
         eventually complains late 'code = ResourceExhausted desc = no space left'
-        eventually complains big 'code = ResourceExhausted desc = no space left'
-        k exec a -- rm /v/big; runs late; until_true is true vs/big .status.readyToUse && echo room again
+        fails() { k get vs big -o jsonpath='{.status.error.message}' | grep -o "$1"; }
+        eventually fails 'code = ResourceExhausted desc = no space left'
+        rm $D/data/volumes/$kept/data/big; runs late; until_true is true vs/big .status.readyToUse && echo room again
         echo "== ephemeral"
         make <<'YAML'
         apiVersion: v1
@@ -132,7 +134,8 @@ struct LocalVolumeTests {
           containers: [{name: c, image: "martlet.local/hello:1", volumeMounts: [{name: v, mountPath: /v}]}]
           volumes:
           - name: v
-            ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}}}}
+            ephemeral:
+              volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1}}}}
         YAML
         runs e; ls $D/data/volumes | wc -l
         echo "== reclaimed"
@@ -154,5 +157,62 @@ struct LocalVolumeTests {
                 "reclaimed": "./kept/data\n./kept/data/f\n./kept/record",
             ]
         )
+    }
+
+    private static let workers = #"""
+        timeout 200 $M up $F --nodes 3 --sample >/dev/null
+        k delete deploy/hello service/hello --now >/dev/null
+        where() { k get pod $1 -o jsonpath='{.spec.nodeName}{"\n"}'; }
+        volumes() { ls $D/data/nodes/$1/volumes 2>/dev/null | wc -l; }
+        echo "== made"
+        claim a 1Mi; pod a a 'nodeSelector: {kubernetes.io/hostname: node-2}'; runs a
+        k exec a -- sh -c 'echo mine > /v/f'; echo $(volumes node-1) $(volumes node-2) $(volumes node-3)
+        echo "== followed"
+        k delete pod a >/dev/null; pod a a; runs a; where a
+        claim b 1Mi 'dataSource: {kind: PersistentVolumeClaim, name: a}'
+        pod b b 'affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100,
+            preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-3]}]}}]}}'
+        runs b; where b; k exec b -- cat /v/f
+        echo "== rights"
+        for right in 'create pv' 'list pvc' 'create nodes/node-2 --subresource proxy'; do
+            kubectl auth can-i $right --as system:node:node-3 --as-group system:nodes 2>/dev/null | cut -c 1-2
+        done
+        echo "== reclaimed"
+        k delete pods a b >/dev/null; $M node stop node-2 --data-dir $D/data >/dev/null; k delete pvc a b >/dev/null
+        until_true is 'Released Released' pv '.items[*].status.phase'; volumes node-2
+        $M node start node-2 --data-dir $D/data >/dev/null; until_true has_none pv; volumes node-2
+
+        """#
+
+    @Test(.enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted)) func workersHaveVolumesButNoRights() throws {
+        KubectlScript.compare(
+            try IsolatedMachine.run(Self.helpers + Self.workers),
+            ["made": "0 1 0", "followed": "node-2\nnode-2\nmine", "rights": "no\nno\nno", "reclaimed": "2\n0"]
+        )
+    }
+
+    @Test func theClassYieldsToTheUsers() {
+        func missing(beside name: String, isDefault: Bool) -> StorageV1.StorageClass? {
+            let other = StorageV1.StorageClass {
+                $0.metadata.name = name
+                $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "\(isDefault)"
+            }
+            return StorageObjects.missingClass(among: [other])
+        }
+        #expect(missing(beside: "standard", isDefault: false) == nil)
+        #expect(missing(beside: "fast", isDefault: true)?.isDefault == false)
+        #expect(missing(beside: "fast", isDefault: false)?.isDefault == true)
+    }
+
+    @Test func theKubeletsLinkLeavesAnothersAlone() throws {
+        let path = "/tmp/martlet-link-\(UInt64.random(in: 0 ... .max))"
+        defer { try? Files.remove(path) }
+        let (own, other) = (KubeletLink(path: path, target: "/own"), KubeletLink(path: path, target: "/other"))
+        try other.ensure()
+        try own.ensure()
+        try own.remove()
+        #expect(Files.linkTarget(path) == "/other")
+        try other.remove()
+        #expect(Files.kind(of: path) == nil)
     }
 }

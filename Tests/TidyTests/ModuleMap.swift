@@ -12,7 +12,10 @@ enum ModuleMap {
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
         ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
         ["Store", "KubernetesClient"],
-        ["APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes", "CloudProvider"],
+        [
+            "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
+            "CloudProvider",
+        ],
         ["Bootstrap", "CommandLineTool"],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"],
     ]

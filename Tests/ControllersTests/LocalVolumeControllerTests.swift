@@ -1,0 +1,250 @@
+import Core
+import KubernetesAPI
+import KubernetesClient
+import RPC
+import Testing
+import Wire
+
+@testable import Controllers
+
+/// The decisions of the local driver's controllers where something is amiss. `ClusterTests` has the good cases.
+struct LocalVolumeControllerTests {
+    private typealias Claim = CoreV1.PersistentVolumeClaim
+    private typealias Volume = CoreV1.PersistentVolume
+
+    private static let key = ObjectKey(namespace: "default", name: "data")
+    private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
+
+    /// Two nodes with the driver, whose calls succeed, and its class.
+    private static func cluster() -> Simulation {
+        var simulation = Simulation([VolumeBinderController()] + LocalVolumeControllers.all)
+        for name in ["a", "b"] {
+            simulation.create(
+                CoreV1.Node {
+                    $0.metadata.name = name
+                    $0.metadata.labels = [CSI.LocalDriver.nodeKey: name]
+                    $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+                }
+            )
+            for method in ["CreateVolume", "DeleteVolume"] { simulation.answer(method, on: name, with: .ok) }
+        }
+        simulation.create(
+            StorageV1.StorageClass {
+                $0.metadata.name = "standard"
+                $0.provisioner = CSI.LocalDriver.name
+                $0.volumeBindingMode = "WaitForFirstConsumer"
+            }
+        )
+        return simulation
+    }
+
+    private static func claim(on node: String?, _ change: (inout Claim) -> Void = { _ in }) -> Claim {
+        var claim = Claim {
+            ($0.metadata.namespace, $0.metadata.name) = ("default", "data")
+            $0.metadata.annotations[VolumeAnnotation.selectedNode] = node
+            $0.spec.accessModes = ["ReadWriteOnce"]
+            $0.spec.resources.requests = ["storage": Resource.Quantity { $0.string = "1Gi" }]
+            $0.spec.storageClassName = "standard"
+        }
+        change(&claim)
+        return claim
+    }
+
+    private static func node(ofClaim simulation: Simulation) -> String? {
+        simulation.world.get(Claim.self, Self.key).flatMap { LocalHandle(simulation.world.boundVolume(of: $0))?.node }
+    }
+
+    private static func selected(_ simulation: Simulation) -> String? {
+        simulation.world.get(Claim.self, Self.key)?.metadata.annotations[VolumeAnnotation.selectedNode]
+    }
+
+    @Test func aVolumeIsMadeOnTheNodeThatWasSelected() {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: nil))
+        simulation.settle()
+        #expect(simulation.world.list(Volume.self).isEmpty)
+        simulation.change(Claim.self, Self.key) { $0.metadata.annotations[VolumeAnnotation.selectedNode] = "b" }
+        simulation.settle()
+        #expect(Self.node(ofClaim: simulation) == "b")
+    }
+
+    @Test func immediateBindingKeepsToTheAllowedTopologies() {
+        for name in ["a", "b"] {
+            var simulation = Self.cluster()
+            simulation.change(StorageV1.StorageClass.self, ObjectKey(name: "standard")) {
+                $0.volumeBindingMode = "Immediate"
+                $0.allowedTopologies = [
+                    .init {
+                        $0.matchLabelExpressions = [.init { ($0.key, $0.values) = (CSI.LocalDriver.nodeKey, [name]) }]
+                    }
+                ]
+            }
+            simulation.create(Self.claim(on: nil))
+            simulation.settle()
+            #expect(Self.node(ofClaim: simulation) == name)
+        }
+    }
+
+    /// Only a failure that another node may not have, and that has certainly made nothing, sends the pod elsewhere.
+    @Test(arguments: [GRPCCode.resourceExhausted, .invalidArgument, .unavailable, .deadlineExceeded])
+    func aFullNodeIsGivenUp(code: GRPCCode) {
+        var simulation = Self.cluster()
+        simulation.answer("CreateVolume", on: "a", with: code)
+        simulation.create(Self.claim(on: "a"))
+        simulation.settle()
+        #expect(Self.selected(simulation) == (code == .resourceExhausted ? nil : "a"))
+        #expect(simulation.world.list(Volume.self).isEmpty)
+        let event = "ProvisioningFailed: failed to provision volume with StorageClass \"standard\": rpc error: code = "
+        #expect(simulation.events.contains(event + "\(code.name) desc = no") == (code != .deadlineExceeded))
+    }
+
+    @Test func aNodeThatIsDownIsGivenUpAndANewOneIsWaitedFor() {
+        var simulation = Self.cluster()
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "a")) { $0.status.conditions[0].status = "Unknown" }
+        simulation.change(CoreV1.Node.self, ObjectKey(name: "b")) { $0.metadata.labels = [:] }
+        simulation.create(Self.claim(on: "a"))
+        simulation.settle()
+        #expect(Self.selected(simulation) == nil)
+        simulation.change(Claim.self, Self.key) { $0.metadata.annotations[VolumeAnnotation.selectedNode] = "b" }
+        simulation.settle()
+        #expect(Self.selected(simulation) == "b")
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        #expect(Self.selected(simulation) == nil)
+        #expect(simulation.world.list(Volume.self).isEmpty)
+    }
+
+    /// A claim `data` that is to be a clone, on node `b`, of one on node `a`.
+    private static func cloning(answer: GRPCCode) -> Simulation {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: "a") { $0.metadata.name = "source" })
+        simulation.settle()
+        simulation.answer("CreateVolume", on: "a", with: answer)
+        simulation.create(
+            Self.claim(on: "b") {
+                $0.spec.dataSource = .init { ($0.kind, $0.name) = ("PersistentVolumeClaim", "source") }
+            }
+        )
+        simulation.settle()
+        return simulation
+    }
+
+    @Test func aCloneIsMadeWhereItsSourceIs() {
+        let simulation = Self.cloning(answer: .ok)
+        #expect(Self.node(ofClaim: simulation) == "a")
+        #expect(Self.selected(simulation) == nil)
+        #expect(simulation.world.get(Claim.self, Self.key)?.metadata.finalizers == [])
+    }
+
+    @Test func aClaimStaysUntilItsUnfinishedCopyIsRemoved() {
+        var simulation = Self.cloning(answer: .aborted)
+        simulation.answer("DeleteVolume", on: "a", with: .aborted)
+        simulation.delete(Claim.resource, Self.key)
+        simulation.settle()
+        #expect(simulation.world.get(Claim.self, Self.key) != nil)
+        simulation.answer("DeleteVolume", on: "a", with: .ok)
+        simulation.advance(by: .seconds(2))
+        simulation.settle()
+        #expect(simulation.world.get(Claim.self, Self.key) == nil)
+    }
+
+    @Test(arguments: ["mine", "another's"]) func onlyTheSnapshotOfAContentRestoresIt(owner: String) {
+        var simulation = Self.cluster()
+        simulation.metrics["/apis/snapshot.storage.k8s.io/v1/namespaces/default/volumesnapshots/s"] = [
+            "metadata": ["name": "s", "uid": "mine"],
+            "status": ["readyToUse": true, "boundVolumeSnapshotContentName": "c"],
+        ]
+        simulation.metrics["/apis/snapshot.storage.k8s.io/v1/volumesnapshotcontents/c"] = [
+            "spec": ["driver": .string(CSI.LocalDriver.name), "volumeSnapshotRef": ["uid": .string(owner)]],
+            "status": ["snapshotHandle": "a/snapshot-1"],
+        ]
+        let source = CoreV1.TypedLocalObjectReference {
+            ($0.apiGroup, $0.kind, $0.name) = (SnapshotContract.group, "VolumeSnapshot", "s")
+        }
+        simulation.create(Self.claim(on: "b") { $0.spec.dataSource = source })
+        simulation.settle()
+        #expect(Self.node(ofClaim: simulation) == (owner == "mine" ? "a" : nil))
+    }
+
+    @Test func dataAreDeletedOnlyIfTheServerAgreesWithTheCaches() throws {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: "a"))
+        simulation.settle()
+        let claim = try #require(simulation.world.get(Claim.self, Self.key))
+        simulation.remove(Claim.resource, Self.key)
+        simulation.settle()
+        let volume = try #require(simulation.world.list(Volume.self).first)
+        func isDeleted(_ server: [String: JSONValue]) -> Bool {
+            var result = LocalVolumeReclaimer().reconcile(ObjectKey(volume.metadata), simulation.world, now: Self.now)
+            while let inquiry = result.inquiry, let request = inquiry.requests.first {
+                if request.subresource == "proxy/csi/DeleteVolume" { return true }
+                let missing = StatusError.notFound(request.resource.groupResource, "")
+                result = inquiry.decide([server[request.resource.resource].map { .success($0) } ?? .failure(missing)])
+            }
+            return false
+        }
+        let same = volume.underlying.jsonValue
+        #expect(isDeleted(["persistentvolumes": same]))
+        #expect(!isDeleted(["persistentvolumes": ["metadata": ["resourceVersion": "999"]]]))
+        #expect(!isDeleted(["persistentvolumes": same, "persistentvolumeclaims": claim.underlying.jsonValue]))
+    }
+
+    @Test func theVolumeOfADeletedNodeStaysUntilItIsDeleted() throws {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: "a"))
+        simulation.settle()
+        simulation.remove(CoreV1.Node.resource, ObjectKey(name: "a"))
+        simulation.remove(Claim.resource, Self.key)
+        simulation.settle()
+        #expect(simulation.events.last == "VolumeFailedDelete: node \"a\" not found")
+        let volume = try #require(simulation.world.list(Volume.self).first)
+        simulation.delete(Volume.resource, ObjectKey(volume.metadata))
+        simulation.settle()
+        #expect(simulation.world.list(Volume.self).isEmpty)
+    }
+
+    @Test func aClaimWithoutAClassGetsTheDefaultThatComesLater() {
+        var simulation = Self.cluster()
+        simulation.create(Self.claim(on: nil) { $0.spec.storageClassName = nil })
+        simulation.create(Self.claim(on: nil) { ($0.metadata.name, $0.spec.storageClassName) = ("static", "") })
+        simulation.settle()
+        simulation.change(StorageV1.StorageClass.self, ObjectKey(name: "standard")) {
+            $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "true"
+        }
+        simulation.settle()
+        #expect(simulation.world.list(Claim.self).map(\.spec.storageClassName) == ["standard", ""])
+    }
+
+    @Test func aDeletedSnapshotTakesOnlyItsOwnContentAndOnlyByItsPolicy() {
+        func deletes(owner: String, policy: String, driver: String = CSI.LocalDriver.name) -> Bool {
+            let metadata: JSONValue = [
+                "name": "s", "uid": "mine", "deletionTimestamp": "2023-01-01T00:00:00Z",
+                "annotations": [SnapshotContract.contentAnnotation: "c"],
+            ]
+            let content: JSONValue = [
+                "metadata": ["name": "c", "annotations": [SnapshotContract.beingDeleted: "yes"]],
+                "spec": [
+                    "driver": .string(driver), "deletionPolicy": .string(policy),
+                    "volumeSnapshotRef": ["uid": .string(owner)],
+                ],
+            ]
+            let binding = SnapshotBinding(snapshot: .init(["metadata": metadata]), world: World(), now: Self.now)
+            return binding.reconcile(.init(content)).writes.contains {
+                if case .delete = $0.action { true } else { false }
+            }
+        }
+        #expect(deletes(owner: "mine", policy: "Delete"))
+        #expect(!deletes(owner: "mine", policy: "Retain"))
+        #expect(!deletes(owner: "another's", policy: "Delete"))
+        #expect(!deletes(owner: "mine", policy: "Delete", driver: "other.example"))
+    }
+}
+
+extension Simulation {
+    /// Has a node's driver answer a method with this code from now on.
+    fileprivate mutating func answer(_ method: String, on node: String, with code: GRPCCode) {
+        self.metrics["/api/v1/nodes/\(node)/proxy/csi/\(method)"] = [
+            "code": .integer(Int64(code.rawValue)), "message": "no", "response": "",
+        ]
+    }
+}
