@@ -45,6 +45,10 @@ package struct ClusterOptions: Hashable, Sendable {
     package var terminatedPodThreshold = 1000
     /// The scheduler's KubeSchedulerConfiguration file; empty for the defaults.
     package var schedulerConfigPath = ""
+    /// True if claims get volumes on demand, as directories on their nodes.
+    var hasLocalVolumes = true
+    /// True if the definitions of VolumeSnapshots are made at the start.
+    var installsSnapshotDefinitions = false
     /// True if the store is to recover from a corrupt log by discarding everything after the damage.
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.
