@@ -176,10 +176,10 @@ struct LocalVolumeControllerTests {
         let volume = try #require(simulation.world.list(Volume.self).first)
         func isDeleted(_ server: [String: JSONValue]) -> Bool {
             var result = LocalVolumeReclaimer().reconcile(ObjectKey(volume.metadata), simulation.world, now: Self.now)
-            while let inquiry = result.inquiry, let request = inquiry.requests.first {
+            while case .api(let requests, let decide) = result.inquiry, let request = requests.first {
                 if request.subresource == "proxy/csi/DeleteVolume" { return true }
                 let missing = StatusError.notFound(request.resource.groupResource, "")
-                result = inquiry.decide([server[request.resource.resource].map { .success($0) } ?? .failure(missing)])
+                result = decide([server[request.resource.resource].map { .success($0) } ?? .failure(missing)])
             }
             return false
         }
