@@ -64,8 +64,9 @@ struct CloudTests {
         echo "== without inventory"
         k create -f - >/dev/null <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "spare", "labels":
             {"node.kubernetes.io/exclude-from-external-load-balancers": ""}}}'
-        until_true grep -q 'node spare exists.*read the inventory' $D/manager.log
-        echo 'machines: []' > $D/inventory; until_true grep -q 'spare is not in the inventory' $D/manager.log
+        until_true grep -q 'node spare exists.*read the inventory' $D/manager.log && echo asked
+        echo 'machines: []' > $D/inventory
+        until_true grep -q 'spare exists.*is not in the inventory' $D/manager.log && echo asked
         k get node spare -o name
         echo "== shut down"
         inventory shutdown
@@ -75,11 +76,13 @@ struct CloudTests {
         inventory gone; until_true prints NotFound k get node spare; until_true prints . told DeletingNode
         told DeletingNode
         echo "== hanging"
-        kill -STOP $provider; k delete service web --wait=false >/dev/null
+        kill -STOP $provider; k patch service web -p '{"spec": {"type": "NodePort"}}' >/dev/null
         until_true prints 'failed to delete load balancer: .*DeadlineExceeded' told SyncLoadBalancerFailed && echo told
-        k get service web -o name
+        get service/web '{.metadata.finalizers}'
         echo "== deleted"
-        kill -CONT $provider; until_true prints NotFound k get service web && echo deleted
+        kill -CONT $provider; until_true lacks cleanup get service/web '{.metadata.finalizers}' && echo released
+        k patch service web -p '{"spec": {"type": "LoadBalancer"}}' >/dev/null
+        until_true prints 192 get service/web '{.status}' && k delete service web -o name
         ip -br address show up0 | grep -o '192[0-9.]*'
 
         """#
@@ -102,11 +105,11 @@ struct CloudTests {
                 answers
                 """,
                 "killed": "down\nanswers",
-                "without inventory": "node/spare",
+                "without inventory": "asked\nasked\nnode/spare",
                 "shut down": "tainted\nunrouted",
                 "gone": "Deleting node spare because it does not exist in the cloud provider",
-                "hanging": "told\nservice/web",
-                "deleted": "deleted\n192.0.2.1",
+                "hanging": "told\n[\"service.kubernetes.io/load-balancer-cleanup\"]",
+                "deleted": "released\nservice/web\n192.0.2.1",
             ]
         )
     }
