@@ -175,7 +175,7 @@ struct SchedulerMachine: ~Copyable {
         let pod = input.pod
         var plans: [ClaimPlan] = []
         if !pod.claims.isEmpty, input.profile.filters.contains(.volumeBinding), let node = self.cluster.node(name) {
-            plans = (try? PodVolumes(pod, self.cluster.volumes).bindings(on: node).get()) ?? []
+            plans = (try? PodClaims(pod, self.cluster.volumes).bindings(on: node).get()) ?? []
         }
         let nominated = self.cluster.hasNominations ? self.cluster.nomination(of: pod.key) : nil
         self.cluster.place(pod, on: name, isAssumed: true)

@@ -88,9 +88,10 @@ private struct SchedulerDriver: ~Copyable {
             return writes.map { write in
                 switch write {
                 case .claim(let claim):
-                    "select \(claim.metadata.annotations[VolumeAnnotation.selectedNode] ?? "") for claim \(claim.metadata.name)"
+                    let node = claim.metadata.annotations[VolumeAnnotation.selectedNode] ?? ""
+                    return "select \(node) for claim \(claim.metadata.name)"
                 case .volume(let volume):
-                    "reserve \(volume.metadata.name) for claim \(volume.spec.claimRef?.name ?? "")"
+                    return "reserve \(volume.metadata.name) for claim \(volume.spec.claimRef?.name ?? "")"
                 }
             }
         case .consultExtenders(_, let nodes):

@@ -14,7 +14,7 @@ struct ClusterIndex {
     private var groups: [String: [PodTraits: PodGroup]] = [:]
     private var memos: [NodeMemo.Question: NodeMemo] = [:]
     private var domains: [String: TopologyDomains] = [:]
-    private var counts: [PodCounts.Key: PodCounts] = [:]
+    private var counts: [DomainCounts.Key: DomainCounts] = [:]
 
     // MARK: Groups
 
@@ -60,11 +60,11 @@ struct ClusterIndex {
         return memo
     }
 
-    mutating func counts(_ key: PodCounts.Key, nodes: [NodeState]) -> PodCounts {
+    mutating func counts(_ key: DomainCounts.Key, nodes: [NodeState]) -> DomainCounts {
         if let known = self.counts[key] { return known }
         let domains = self.domains[key.topologyKey] ?? TopologyDomains(key: key.topologyKey, nodes: nodes)
         self.domains[key.topologyKey] = domains
-        let counts = PodCounts(key, domains: domains, nodes: nodes)
+        let counts = DomainCounts(key, domains: domains, nodes: nodes)
         var searched = Array(self.groups.values)
         if case .selected(_, let namespace) = key.query { searched = [self.groups[namespace] ?? [:]] }
         for group in searched.lazy.flatMap(\.values) where key.query.matches(group.traits, namespaces: self.namespaces)

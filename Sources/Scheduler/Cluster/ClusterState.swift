@@ -123,7 +123,7 @@ final class ClusterState {
         self.memo(.selected(selection)) { selection.selects($0) ? 1 : 0 }
     }
 
-    func counts(_ key: PodCounts.Key) -> PodCounts { self.index.counts(key, nodes: self.nodes) }
+    func counts(_ key: DomainCounts.Key) -> DomainCounts { self.index.counts(key, nodes: self.nodes) }
 
     func trimIndex() { self.index.trim() }
 

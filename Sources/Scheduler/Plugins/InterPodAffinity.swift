@@ -2,10 +2,10 @@
 /// or they want far.
 struct PodAffinityFilter: Filter {
     /// For each affinity term, the pods that match all of them.
-    private let wanted: [PodCounts]
-    private let unwanted: [PodCounts]
+    private let wanted: [DomainCounts]
+    private let unwanted: [DomainCounts]
     /// The pods whose anti-affinity is about this one.
-    private let objecting: [PodCounts]
+    private let objecting: [DomainCounts]
     private let isSelfMatching: Bool
 
     init?(_ input: PluginInput) {
@@ -42,7 +42,7 @@ struct PodAffinityFilter: Filter {
 enum PodAffinityScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         let (pod, cluster) = (input.pod.traits, input.cluster)
-        var weighted: [(counts: PodCounts, weight: Int)] = []
+        var weighted: [(counts: DomainCounts, weight: Int)] = []
         for term in pod.terms {
             if case .preferred(let weight) = term.kind { weighted.append((cluster.counts(matching: term), weight)) }
         }
@@ -63,11 +63,11 @@ enum PodAffinityScore: Score {
 }
 
 extension ClusterState {
-    fileprivate func counts(matching term: AffinityTerm) -> PodCounts {
+    fileprivate func counts(matching term: AffinityTerm) -> DomainCounts {
         self.counts(.init(query: .matchingAll([term]), topologyKey: term.topologyKey))
     }
 
-    fileprivate func counts(carrying term: AffinityTerm) -> PodCounts {
+    fileprivate func counts(carrying term: AffinityTerm) -> DomainCounts {
         self.counts(.init(query: .carrying(term), topologyKey: term.topologyKey))
     }
 

@@ -9,7 +9,7 @@ private struct SpreadConstraint {
     let maxSkew: Int
     let minDomains: Int
     let isSelfMatching: Bool
-    let counts: PodCounts
+    let counts: DomainCounts
 
     /// The pod's constraints of one kind, or the profile's if it has none at all.
     /// - Parameter needsAllKeys: nodes that lack one of the topology keys count for none of the constraints.
@@ -23,12 +23,12 @@ private struct SpreadConstraint {
         guard !own.isEmpty || shared != nil else { return [] }
         return chosen.map { constraint in
             let selector = shared ?? constraint.selector(forLabels: pod.traits.labels)
-            let scope = PodCounts.Scope(
+            let scope = DomainCounts.Scope(
                 labelKeys: needsAllKeys && chosen.count > 1 ? chosen.map(\.topologyKey) : [],
                 selection: constraint.nodeAffinityPolicy == "Ignore" ? nil : NodeSelection(spec),
                 tolerations: constraint.nodeTaintsPolicy == "Honor" ? spec.tolerations : nil
             )
-            let query = PodCounts.Query.selected(selector, namespace: pod.key.namespace)
+            let query = DomainCounts.Query.selected(selector, namespace: pod.key.namespace)
             return SpreadConstraint(
                 topologyKey: constraint.topologyKey,
                 maxSkew: Int(constraint.maxSkew),
@@ -117,7 +117,7 @@ enum TopologySpreadScore: Score {
     }
 }
 
-extension PodCounts.Snapshot {
+extension DomainCounts.Snapshot {
     /// The number of domains that nodes are in; those without the label are one more.
     fileprivate func domainCount(of nodes: [NodeSlot]) -> Int {
         var isSeen = [Bool](repeating: false, count: self.counts.count + 1)

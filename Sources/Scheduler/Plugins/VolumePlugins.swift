@@ -75,13 +75,13 @@ struct VolumeLimitsFilter: Filter {
 
 /// VolumeBinding: rules out nodes that cannot reach the pod's volumes, or where its waiting claims would find none.
 struct VolumeBindingFilter: Filter {
-    private let volumes: PodVolumes
+    private let volumes: PodClaims
     private let reachable: [NodeMemo]
     private let cluster: ClusterState
 
     init?(_ input: PluginInput) throws(Rejection) {
         guard !input.pod.claims.isEmpty else { return nil }
-        self.volumes = try PodVolumes(input.pod, input.cluster.volumes)
+        self.volumes = try PodClaims(input.pod, input.cluster.volumes)
         self.reachable = self.volumes.bound.compactMap { NodeSelection(affinity: $0?.spec.nodeAffinity?.required) }
             .map(input.cluster.memo(of:))
         self.cluster = input.cluster

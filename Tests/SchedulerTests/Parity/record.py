@@ -186,8 +186,8 @@ with tempfile.TemporaryDirectory() as directory:
             write({"pod": probe, **result})
             delete(probe)
             state = "scheduled" if "scores" in result else "unscheduled"
-            # The scheduler has assumed volumes now: the cluster is no longer the one that was written down.
-            if "scores" in result and waits(probe):
+            # It has assumed volumes now, or forgets a host port that two pods shared: its cluster is no longer ours.
+            if "scores" in result and (waits(probe) or re.search('hostPort.*"shaped"', json.dumps(probe))):
                 break
             next(line for line in log if f"Delete event for {state} pod" in line and f'pod="one/new{number}"' in line)
             time.sleep(0.1)

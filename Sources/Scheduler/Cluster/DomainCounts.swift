@@ -9,7 +9,7 @@ final class PodGroup {
     /// The nodes of those that are on one.
     var nodes = Multiset<NodeSlot>()
     /// The counts that its pods are part of.
-    var counts: [PodCounts] = []
+    var counts: [DomainCounts] = []
 
     init(_ traits: PodTraits) { self.traits = traits }
 }
@@ -34,7 +34,7 @@ struct TopologyDomains {
 
 /// The number of matching pods in each topology domain. It is counted once, and then follows each pod that comes or
 /// goes: no decision looks at the pods of the cluster.
-final class PodCounts {
+final class DomainCounts {
     /// The pods that are counted.
     enum Query: Hashable {
         /// Those of a spread constraint, which leaves out terminating pods.

@@ -3,7 +3,7 @@ internal import KubernetesClient
 internal import Wire
 
 /// A pod's claims: the volumes of those that are bound, and the ways to one for those that wait for its node.
-struct PodVolumes {
+struct PodClaims {
     /// The volumes of the bound claims; nil for one that does not exist.
     private(set) var bound: [CoreV1.PersistentVolume?] = []
     /// The smallest first, so that none takes a volume which only a larger one could use.
