@@ -24,7 +24,7 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
     @Option(help: "Number of pods in a row, as far as the nodes hold them.") var pods = 3000
     @Option(help: "Listen port of this scheduler's API server, on 127.0.0.1.") var port = 26_443
 
-    private static let rowTimeMax = Duration.seconds(600)
+    private static let rowSecondsMax = 600
 
     private struct Result {
         var podsPerSecond: Double
@@ -93,21 +93,23 @@ struct SchedulerBenchCommand: AsyncParsableCommand {
         guard kill(scheduler, SIGSTOP) == 0 else { throw BenchError(message: "cannot stop process \(scheduler)") }
         defer { kill(scheduler, SIGCONT) }
         try await cluster.forEach(count) { try await cluster.create(CoreV1.Pod.self, load.pod($0)) }
+        let selection = ListOptions(labelSelector: "load=\(load.rawValue)", fieldSelector: "spec.nodeName!=")
+        let none = try await cluster.client.list(CoreV1.Pod.self, selection)
         let (before, start) = (meter.processorTime(), ContinuousClock.now)
         kill(scheduler, SIGCONT)
-        var bound: Set<String> = []
-        // A watch that falls behind is ended, and the next begins with all that is there.
-        while bound.count < count {
-            guard .now - start < Self.rowTimeMax else {
-                throw BenchError(message: "\(load.rawValue): \(bound.count) of \(count) pods were bound in time")
-            }
-            var options = WatchOptions(labelSelector: "load=\(load.rawValue)", fieldSelector: "spec.nodeName!=")
-            options.timeoutSeconds = Int(Self.rowTimeMax.seconds)
-            let events = try await cluster.client.watch(CoreV1.Pod.self, namespace: HollowCluster.namespace, options)
-            for try await case .added(let pod) in events {
-                bound.insert(pod.metadata.name)
-                if bound.count == count { break }
-            }
+        var options = WatchOptions(
+            labelSelector: selection.labelSelector,
+            fieldSelector: selection.fieldSelector,
+            resourceVersion: none.resourceVersion
+        )
+        options.timeoutSeconds = Self.rowSecondsMax
+        var bound = 0
+        for try await case .added in try await cluster.client.watch(CoreV1.Pod.self, options) {
+            bound += 1
+            if bound == count { break }
+        }
+        guard bound == count else {
+            throw BenchError(message: "\(load.rawValue): the watch ended when \(bound) of \(count) pods were bound")
         }
         let time = ContinuousClock.now - start
         // Events that are written late count, too.
