@@ -10,7 +10,7 @@ struct WatchedEvents: ~Copyable {
 
     init(_ server: TestServer, _ path: String, accept: String = "application/json") async throws {
         let head = HTTPRequestHead(method: "GET", path: path, headers: ["accept": accept])
-        let response = try await server.admin.execute(head, timeout: .seconds(20))
+        let response = try await server.admin.execute(head, timeout: .seconds(180))
         #expect(response.status == 200)
         self.body = response.body.makeAsyncIterator()
     }

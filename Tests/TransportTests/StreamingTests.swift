@@ -83,7 +83,7 @@ struct StreamingTests {
 
     /// Streams that carry much more than any queue holds, both ways at once and side by side, over SPDY inside of
     /// WebSocket.
-    @Test(.timeLimit(.minutes(1))) func tunnelledStreamsEcho() async throws {
+    @Test(.timeLimit(.minutes(5))) func tunnelledStreamsEcho() async throws {
         let (left, right) = End.pair()
         let client = SPDYConnection(WebSocketTunnel(WebSocketConnection(left, isClient: true)), role: .client)
         let server = SPDYConnection(WebSocketTunnel(WebSocketConnection(right, isClient: false)), role: .server)

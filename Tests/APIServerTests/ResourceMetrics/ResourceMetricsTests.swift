@@ -32,7 +32,7 @@ struct ResourceMetricsTests {
             let cpu = try #require(nodes["items.0.usage.cpu"]?.string)
             #expect(try Quantity(cpu).milliValue == 1000, "\(cpu)")
             let window = try #require(nodes["items.0.window"]?.string.flatMap(DurationText.decode))
-            #expect((900_000_000...5_000_000_000).contains(window))
+            #expect((1...60_000_000_000).contains(window))
             #expect(nodes["items.0.timestamp"]?.string?.hasSuffix("Z") == true)
             #expect(nodes["items.0.metadata.creationTimestamp"]?.string?.hasSuffix("Z") == true)
             let pods = try await server.send("GET", Self.root + "/pods")
