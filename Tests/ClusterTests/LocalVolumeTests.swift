@@ -66,7 +66,7 @@ struct LocalVolumeTests {
         k get pvc --no-headers | awk '{ print $1, $2, $4, $5, $6 }'
         echo "== pods deleted"; k delete pods -l app=db >/dev/null; eventually starts 2
         echo "== killed"
-        pid=$(cat $D/state/martlet.pid); kill -9 $pid; until_true test ! -e /proc/$pid/fd/0
+        kill -9 $(cat $D/state/martlet.pid); until_true flock -n $D/state/martlet.pid true
         timeout 100 $M up $F --detach >/dev/null; eventually starts 2
         k delete pods -l app=db >/dev/null; eventually starts 3
         echo "== restarted"
