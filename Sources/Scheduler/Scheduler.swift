@@ -94,8 +94,13 @@ package final class Scheduler: Sendable {
 
     private func observePodsAndNodes() {
         let unfinished = "status.phase!=Succeeded,status.phase!=Failed"
-        self.informers.onChange(InformerScope(CoreV1.Pod.resource, fieldSelector: unfinished)) {
-            [unowned self] change in
+        let pods = InformerScope(CoreV1.Pod.resource, fieldSelector: unfinished)
+        // Such an extender is sent the victims whole.
+        if !self.configuration.settings.extenders.contains(where: { !$0.preemptVerb.isEmpty && !$0.isNodeCacheCapable })
+        {
+            self.informers.transform(pods) { CoreV1.Pod(underlying: $0).trimmedIfBound.underlying }
+        }
+        self.informers.onChange(pods) { [unowned self] change in
             let old = change.old.map(CoreV1.Pod.init(underlying:))
             guard let pod = (change.new.map(CoreV1.Pod.init(underlying:)) ?? old).map(ScheduledPod.init) else { return }
             self.update { $0.podChanged(from: old, to: pod, isGone: change.new == nil, now: $1) }

@@ -150,7 +150,7 @@ private struct SchedulerDriver: ~Copyable {
     }
 
     private mutating func setPod(_ name: String, to pod: CoreV1.Pod?) {
-        guard let last = pod ?? self.pods[name] else { return }
+        guard let last = (pod ?? self.pods[name])?.trimmedIfBound else { return }
         self.machine.podChanged(from: self.pods[name], to: ScheduledPod(last), isGone: pod == nil, now: self.now)
         self.pods[name] = pod
     }

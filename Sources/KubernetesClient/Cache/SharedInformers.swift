@@ -15,10 +15,14 @@ package final class SharedInformers: Sendable {
     /// Told of every change to the objects of a custom resource.
     package typealias CustomHandler = @Sendable (GroupVersionResource, ObjectChange) -> Void
 
+    /// Changes an object from the server before it is cached.
+    package typealias Transform = @Sendable (Message) -> Message
+
     struct State {
         var custom = Custom()
         var world = World()
         var handlers: [InformerScope: [Handler]] = [:]
+        var transforms: [InformerScope: Transform] = [:]
         var scopes: Set<InformerScope> = []
         var unsynced: Set<InformerScope> = []
         var syncWaiters: [CheckedContinuation<Void, Never>] = []
@@ -55,6 +59,16 @@ package final class SharedInformers: Sendable {
     package func onChange(_ scope: InformerScope, _ handler: @escaping Handler) {
         self.require(scope)
         self.state.withLock { $0.handlers[scope, default: []].append(handler) }
+    }
+
+    /// Asks that only a part of each object be kept, which must have its name and version. Before `run`.
+    package func transform(_ scope: InformerScope, by transform: @escaping Transform) {
+        self.state.withLock { $0.transforms[scope] = transform }
+    }
+
+    private func transform(of scope: InformerScope) -> Transform {
+        if let transform = self.state.withLock({ $0.transforms[scope] }) { return transform }
+        return { $0 }
     }
 
     /// The objects of a type, for whom one type is enough. Before `run`.
@@ -134,9 +148,10 @@ package final class SharedInformers: Sendable {
             let options = ListOptions(labelSelector: scope.labelSelector, fieldSelector: scope.fieldSelector)
             let list = try await self.client.list(scope.resource, namespace: scope.namespace, options)
             reflector.listed(resourceVersion: list.resourceVersion)
+            let items = list.items.map(self.transform(of: scope))
             let (changes, handlers) = self.state.withLock { state in
                 (
-                    state.world[scope].replace(list.items, resourceVersion: list.resourceVersion),
+                    state.world[scope].replace(items, resourceVersion: list.resourceVersion),
                     state.handlers[scope] ?? []
                 )
             }
@@ -163,8 +178,9 @@ package final class SharedInformers: Sendable {
             )
             options.timeoutSeconds = seconds
             let events = try await self.client.watch(scope.resource, namespace: scope.namespace, options)
+            let transform = self.transform(of: scope)
             for try await event in events {
-                if let update = reflector.received(event) { self.apply(update, to: scope) }
+                if let update = reflector.received(event.map(transform)) { self.apply(update, to: scope) }
             }
             reflector.watchEnded(now: self.clock.steady())
         } catch {

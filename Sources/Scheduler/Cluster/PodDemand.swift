@@ -95,7 +95,7 @@ struct PodDemand: Hashable, Sendable {
         return running.reduce(sidecars) { $0 + amounts($1) }.atLeast(starting)
     }
 
-    private static func disks(of source: CoreV1.VolumeSource) -> [Disk] {
+    static func disks(of source: CoreV1.VolumeSource) -> [Disk] {
         if let disk = source.iscsi { return [Disk(identity: ["iscsi", disk.iqn], isReadOnly: disk.readOnly)] }
         if let disk = source.gcePersistentDisk {
             return [Disk(identity: ["gce", disk.pdName], isReadOnly: disk.readOnly)]

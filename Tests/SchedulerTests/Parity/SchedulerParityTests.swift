@@ -52,7 +52,7 @@ struct SchedulerParityTests {
         case "Node": cluster.set(try CoreV1.Node(json: bytes))
         case "Pod":
             let pod = try CoreV1.Pod(json: bytes)
-            cluster.place(ScheduledPod(pod), on: pod.spec.nodeName, isAssumed: false)
+            cluster.place(ScheduledPod(pod.trimmedIfBound), on: pod.spec.nodeName, isAssumed: false)
         case "Service":
             cluster.selectors.serviceChanged(key, from: [:], to: try CoreV1.Service(json: bytes).spec.selector)
         case "PersistentVolumeClaim": cluster.volumes.set(try CoreV1.PersistentVolumeClaim(json: bytes), key)

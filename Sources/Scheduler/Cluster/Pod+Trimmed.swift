@@ -1,0 +1,41 @@
+internal import KubernetesAPI
+internal import Wire
+
+extension CoreV1.Pod {
+    /// A bound pod with only the fields that bear on other pods' decisions: most of a scheduler's memory is such pods.
+    var trimmedIfBound: CoreV1.Pod {
+        let (metadata, spec, status) = (self.metadata, self.spec, self.status)
+        guard !spec.nodeName.isEmpty else { return self }
+        return CoreV1.Pod { pod in
+            pod.metadata = MetaV1.ObjectMeta {
+                ($0.namespace, $0.name, $0.uid) = (metadata.namespace, metadata.name, metadata.uid)
+                ($0.resourceVersion, $0.labels) = (metadata.resourceVersion, metadata.labels)
+                $0.deletionTimestamp = metadata.deletionTimestamp
+            }
+            pod.spec = CoreV1.PodSpec {
+                ($0.nodeName, $0.priority, $0.affinity) = (spec.nodeName, spec.priority, spec.affinity)
+                ($0.overhead, $0.resourceClaims) = (spec.overhead, spec.resourceClaims)
+                $0.initContainers = spec.initContainers.map(Self.trimmed)
+                $0.containers = spec.containers.map(Self.trimmed)
+                $0.volumes = spec.volumes.filter { volume in
+                    let source = volume.volumeSource
+                    return source.persistentVolumeClaim != nil || source.ephemeral != nil
+                        || !PodDemand.disks(of: source).isEmpty
+                }
+            }
+            pod.status = CoreV1.PodStatus {
+                ($0.phase, $0.startTime) = (status.phase, status.startTime)
+                if PreemptionCondition.isSet(on: self) { $0.conditions = status.conditions }
+                $0.containerStatuses = status.containerStatuses.filter { $0.resources != nil }
+            }
+        }
+    }
+
+    private static func trimmed(_ container: CoreV1.Container) -> CoreV1.Container {
+        CoreV1.Container {
+            ($0.name, $0.restartPolicy) = (container.name, container.restartPolicy)
+            $0.resources.requests = container.resources.requests
+            $0.ports = container.ports.filter { $0.hostPort > 0 }
+        }
+    }
+}
