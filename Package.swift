@@ -226,7 +226,11 @@ let package = Package(
         tests("CoreTests", ["Core"]),
         tests("CELTests", ["Core", "CEL"]),
         tests("WireTests", ["Wire"]),
-        tests("KubernetesAPITests", ["Core", "CEL", "Wire", "KubernetesAPI"]),
+        tests(
+            "KubernetesAPITests",
+            ["Core", "CEL", "Wire", "KubernetesAPI"],
+            resources: [.copy("Devices/answers.jsonl")]
+        ),
         tests(
             "HTTP2Tests",
             ["Core", "HTTP2", "TestSupport", "TransportTestSupport", nio],

@@ -7,7 +7,7 @@ package enum APIDiscoveryV2 {}
 extension APIDiscoveryV2 {
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscovery
     package struct APIGroupDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -22,7 +22,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscoveryList
     package struct APIGroupDiscoveryList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -37,7 +37,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIResourceDiscovery
     package struct APIResourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -76,7 +76,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APISubresourceDiscovery
     package struct APISubresourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var subresource: String {
@@ -99,7 +99,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIVersionDiscovery
     package struct APIVersionDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {

@@ -7,7 +7,7 @@ package enum APIExtensionsV1 {}
 extension APIExtensionsV1 {
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionRequest
     package struct ConversionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -26,7 +26,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionResponse
     package struct ConversionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -45,7 +45,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionReview
     package struct ConversionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: APIExtensionsV1.ConversionRequest? {
@@ -60,7 +60,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition
     package struct CustomResourceColumnDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -91,7 +91,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion
     package struct CustomResourceConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var strategy: String {
@@ -106,7 +106,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition
     package struct CustomResourceDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -125,7 +125,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition
     package struct CustomResourceDefinitionCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -152,7 +152,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionList
     package struct CustomResourceDefinitionList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -167,7 +167,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames
     package struct CustomResourceDefinitionNames: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var plural: String {
@@ -198,7 +198,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec
     package struct CustomResourceDefinitionSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -229,7 +229,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus
     package struct CustomResourceDefinitionStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [APIExtensionsV1.CustomResourceDefinitionCondition] {
@@ -248,7 +248,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion
     package struct CustomResourceDefinitionVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -291,7 +291,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale
     package struct CustomResourceSubresourceScale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var specReplicasPath: String {
@@ -310,14 +310,14 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus
     package struct CustomResourceSubresourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources
     package struct CustomResourceSubresources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: APIExtensionsV1.CustomResourceSubresourceStatus? {
@@ -332,7 +332,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation
     package struct CustomResourceValidation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var openAPIV3Schema: APIExtensionsV1.JSONSchemaProps? {
@@ -343,7 +343,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation
     package struct ExternalDocumentation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var description: String {
@@ -358,7 +358,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSON
     package struct JSON: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -369,7 +369,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps
     package struct JSONSchemaProps: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -552,7 +552,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray
     package struct JSONSchemaPropsOrArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -567,7 +567,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool
     package struct JSONSchemaPropsOrBool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allows: Bool {
@@ -582,7 +582,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray
     package struct JSONSchemaPropsOrStringArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -597,7 +597,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.SelectableField
     package struct SelectableField: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var jsonPath: String {
@@ -608,7 +608,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -631,7 +631,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ValidationRule
     package struct ValidationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rule: String {
@@ -662,7 +662,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: APIExtensionsV1.ServiceReference? {
@@ -681,7 +681,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookConversion
     package struct WebhookConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var clientConfig: APIExtensionsV1.WebhookClientConfig? {

@@ -7,7 +7,7 @@ package enum APIRegistrationV1 {}
 extension APIRegistrationV1 {
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIService
     package struct APIService: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -26,7 +26,7 @@ extension APIRegistrationV1 {
 
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceCondition
     package struct APIServiceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -53,7 +53,7 @@ extension APIRegistrationV1 {
 
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceList
     package struct APIServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -68,7 +68,7 @@ extension APIRegistrationV1 {
 
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceSpec
     package struct APIServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: APIRegistrationV1.ServiceReference? {
@@ -103,7 +103,7 @@ extension APIRegistrationV1 {
 
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceStatus
     package struct APIServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [APIRegistrationV1.APIServiceCondition] {
@@ -114,7 +114,7 @@ extension APIRegistrationV1 {
 
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {

@@ -7,7 +7,7 @@ package enum APIRuntime {}
 extension APIRuntime {
     /// k8s.io.apimachinery.pkg.runtime.RawExtension
     package struct RawExtension: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 532) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -18,7 +18,7 @@ extension APIRuntime {
 
     /// k8s.io.apimachinery.pkg.runtime.TypeMeta
     package struct TypeMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 533) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiVersion: String {
@@ -33,7 +33,7 @@ extension APIRuntime {
 
     /// k8s.io.apimachinery.pkg.runtime.Unknown
     package struct Unknown: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 534) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var typeMeta: APIRuntime.TypeMeta {

@@ -7,7 +7,7 @@ package enum AdmissionRegistrationV1 {}
 extension AdmissionRegistrationV1 {
     /// k8s.io.api.admissionregistration.v1.AuditAnnotation
     package struct AuditAnnotation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -22,7 +22,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ExpressionWarning
     package struct ExpressionWarning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var fieldRef: String {
@@ -37,7 +37,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.MatchCondition
     package struct MatchCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -52,7 +52,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.MatchResources
     package struct MatchResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespaceSelector: MetaV1.LabelSelector? {
@@ -79,7 +79,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.MutatingWebhook
     package struct MutatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -134,7 +134,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfiguration
     package struct MutatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -149,7 +149,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfigurationList
     package struct MutatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -164,7 +164,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.NamedRuleWithOperations
     package struct NamedRuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceNames: [String] {
@@ -179,7 +179,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ParamKind
     package struct ParamKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiVersion: String {
@@ -194,7 +194,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ParamRef
     package struct ParamRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -217,7 +217,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.Rule
     package struct Rule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroups: [String] {
@@ -240,7 +240,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.RuleWithOperations
     package struct RuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var operations: [String] {
@@ -255,7 +255,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -278,7 +278,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.TypeChecking
     package struct TypeChecking: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var expressionWarnings: [AdmissionRegistrationV1.ExpressionWarning] {
@@ -289,7 +289,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicy
     package struct ValidatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -308,7 +308,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
     package struct ValidatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -323,7 +323,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingList
     package struct ValidatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -338,7 +338,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec
     package struct ValidatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var policyName: String {
@@ -361,7 +361,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyList
     package struct ValidatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -376,7 +376,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicySpec
     package struct ValidatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var paramKind: AdmissionRegistrationV1.ParamKind? {
@@ -411,7 +411,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyStatus
     package struct ValidatingAdmissionPolicyStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64 {
@@ -430,7 +430,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhook
     package struct ValidatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -481,7 +481,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfiguration
     package struct ValidatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -496,7 +496,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfigurationList
     package struct ValidatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -511,7 +511,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.Validation
     package struct Validation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var expression: String {
@@ -534,7 +534,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.Variable
     package struct Variable: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -549,7 +549,7 @@ extension AdmissionRegistrationV1 {
 
     /// k8s.io.api.admissionregistration.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: AdmissionRegistrationV1.ServiceReference? {

@@ -7,7 +7,7 @@ package enum AdmissionV1 {}
 extension AdmissionV1 {
     /// k8s.io.api.admission.v1.AdmissionRequest
     package struct AdmissionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -74,7 +74,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionResponse
     package struct AdmissionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -109,7 +109,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionReview
     package struct AdmissionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: AdmissionV1.AdmissionRequest? {

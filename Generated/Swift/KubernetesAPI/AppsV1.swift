@@ -7,7 +7,7 @@ package enum AppsV1 {}
 extension AppsV1 {
     /// k8s.io.api.apps.v1.ControllerRevision
     package struct ControllerRevision: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -26,7 +26,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ControllerRevisionList
     package struct ControllerRevisionList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -41,7 +41,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSet
     package struct DaemonSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -60,7 +60,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSetCondition
     package struct DaemonSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -87,7 +87,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSetList
     package struct DaemonSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -102,7 +102,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSetSpec
     package struct DaemonSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var selector: MetaV1.LabelSelector? {
@@ -129,7 +129,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSetStatus
     package struct DaemonSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var currentNumberScheduled: Int32 {
@@ -176,7 +176,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DaemonSetUpdateStrategy
     package struct DaemonSetUpdateStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -191,7 +191,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.Deployment
     package struct Deployment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -210,7 +210,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DeploymentCondition
     package struct DeploymentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -241,7 +241,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DeploymentList
     package struct DeploymentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -256,7 +256,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DeploymentSpec
     package struct DeploymentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32? {
@@ -295,7 +295,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DeploymentStatus
     package struct DeploymentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64 {
@@ -334,7 +334,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.DeploymentStrategy
     package struct DeploymentStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -349,7 +349,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ReplicaSet
     package struct ReplicaSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -368,7 +368,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ReplicaSetCondition
     package struct ReplicaSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -395,7 +395,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ReplicaSetList
     package struct ReplicaSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -410,7 +410,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ReplicaSetSpec
     package struct ReplicaSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32? {
@@ -433,7 +433,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.ReplicaSetStatus
     package struct ReplicaSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32 {
@@ -464,7 +464,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.RollingUpdateDaemonSet
     package struct RollingUpdateDaemonSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var maxUnavailable: IntStr.IntOrString? {
@@ -479,7 +479,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.RollingUpdateDeployment
     package struct RollingUpdateDeployment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var maxUnavailable: IntStr.IntOrString? {
@@ -494,7 +494,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.RollingUpdateStatefulSetStrategy
     package struct RollingUpdateStatefulSetStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var partition: Int32? {
@@ -509,7 +509,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSet
     package struct StatefulSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -528,7 +528,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetCondition
     package struct StatefulSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -555,7 +555,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetList
     package struct StatefulSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -570,7 +570,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetOrdinals
     package struct StatefulSetOrdinals: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var start: Int32 {
@@ -581,7 +581,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy
     package struct StatefulSetPersistentVolumeClaimRetentionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var whenDeleted: String {
@@ -596,7 +596,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetSpec
     package struct StatefulSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32? {
@@ -647,7 +647,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetStatus
     package struct StatefulSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64 {
@@ -694,7 +694,7 @@ extension AppsV1 {
 
     /// k8s.io.api.apps.v1.StatefulSetUpdateStrategy
     package struct StatefulSetUpdateStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {

@@ -7,7 +7,7 @@ package enum AuditV1 {}
 extension AuditV1 {
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: String {
@@ -78,7 +78,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -93,7 +93,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.GroupResources
     package struct GroupResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -112,7 +112,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -151,7 +151,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Policy
     package struct Policy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -174,7 +174,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
     package struct PolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -189,7 +189,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyRule
     package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: String {

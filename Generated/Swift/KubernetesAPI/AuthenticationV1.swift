@@ -7,7 +7,7 @@ package enum AuthenticationV1 {}
 extension AuthenticationV1 {
     /// k8s.io.api.authentication.v1.BoundObjectReference
     package struct BoundObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -30,7 +30,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -41,7 +41,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.SelfSubjectReview
     package struct SelfSubjectReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -56,7 +56,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.SelfSubjectReviewStatus
     package struct SelfSubjectReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var userInfo: AuthenticationV1.UserInfo {
@@ -67,7 +67,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenRequest
     package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -86,7 +86,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenRequestSpec
     package struct TokenRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var audiences: [String] {
@@ -105,7 +105,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenRequestStatus
     package struct TokenRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var token: String {
@@ -120,7 +120,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenReview
     package struct TokenReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -139,7 +139,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenReviewSpec
     package struct TokenReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var token: String {
@@ -154,7 +154,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.TokenReviewStatus
     package struct TokenReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var authenticated: Bool {
@@ -177,7 +177,7 @@ extension AuthenticationV1 {
 
     /// k8s.io.api.authentication.v1.UserInfo
     package struct UserInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var username: String {

@@ -7,7 +7,7 @@ package enum AuthorizationV1 {}
 extension AuthorizationV1 {
     /// k8s.io.api.authorization.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -18,7 +18,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.FieldSelectorAttributes
     package struct FieldSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rawSelector: String {
@@ -33,7 +33,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.LabelSelectorAttributes
     package struct LabelSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rawSelector: String {
@@ -48,7 +48,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.LocalSubjectAccessReview
     package struct LocalSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -67,7 +67,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.NonResourceAttributes
     package struct NonResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -82,7 +82,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.NonResourceRule
     package struct NonResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -97,7 +97,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.ResourceAttributes
     package struct ResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -140,7 +140,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.ResourceRule
     package struct ResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -163,7 +163,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReview
     package struct SelfSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 937) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -182,7 +182,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReviewSpec
     package struct SelfSubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 938) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
@@ -197,7 +197,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReview
     package struct SelfSubjectRulesReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 939) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -216,7 +216,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReviewSpec
     package struct SelfSubjectRulesReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 940) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -227,7 +227,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReview
     package struct SubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 941) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -246,7 +246,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReviewSpec
     package struct SubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 942) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceAttributes: AuthorizationV1.ResourceAttributes? {
@@ -277,7 +277,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectAccessReviewStatus
     package struct SubjectAccessReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 943) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allowed: Bool {
@@ -300,7 +300,7 @@ extension AuthorizationV1 {
 
     /// k8s.io.api.authorization.v1.SubjectRulesReviewStatus
     package struct SubjectRulesReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 944) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceRules: [AuthorizationV1.ResourceRule] {

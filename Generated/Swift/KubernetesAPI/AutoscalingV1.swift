@@ -7,7 +7,7 @@ package enum AutoscalingV1 {}
 extension AutoscalingV1 {
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 937) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -30,7 +30,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 938) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -53,7 +53,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 939) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -72,7 +72,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 940) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 948) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -95,7 +95,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 941) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 949) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -118,7 +118,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 942) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 950) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -137,7 +137,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 943) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 951) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -164,7 +164,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 944) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 952) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -179,7 +179,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 953) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var scaleTargetRef: AutoscalingV1.CrossVersionObjectReference {
@@ -202,7 +202,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 954) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64? {
@@ -229,7 +229,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 955) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -260,7 +260,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 948) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 956) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -291,7 +291,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 949) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 957) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -318,7 +318,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 950) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 958) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -345,7 +345,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 951) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 959) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -364,7 +364,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 952) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -383,7 +383,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 953) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -402,7 +402,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 954) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -421,7 +421,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.Scale
     package struct Scale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 955) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -440,7 +440,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ScaleSpec
     package struct ScaleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 956) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32 {
@@ -451,7 +451,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ScaleStatus
     package struct ScaleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 957) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32 {

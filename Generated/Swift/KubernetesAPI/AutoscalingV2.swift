@@ -7,7 +7,7 @@ package enum AutoscalingV2 {}
 extension AutoscalingV2 {
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 958) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -26,7 +26,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 959) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -45,7 +45,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 968) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -64,7 +64,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 969) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metric: AutoscalingV2.MetricIdentifier {
@@ -79,7 +79,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 970) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metric: AutoscalingV2.MetricIdentifier {
@@ -94,7 +94,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HPAScalingPolicy
     package struct HPAScalingPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 971) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -113,7 +113,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HPAScalingRules
     package struct HPAScalingRules: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 972) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var selectPolicy: String? {
@@ -132,7 +132,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 973) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -151,7 +151,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerBehavior
     package struct HorizontalPodAutoscalerBehavior: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 974) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var scaleUp: AutoscalingV2.HPAScalingRules? {
@@ -166,7 +166,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 975) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -193,7 +193,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 968) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 976) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -208,7 +208,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 969) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 977) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var scaleTargetRef: AutoscalingV2.CrossVersionObjectReference {
@@ -235,7 +235,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 970) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64? {
@@ -266,7 +266,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.MetricIdentifier
     package struct MetricIdentifier: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 971) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -281,7 +281,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 972) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -312,7 +312,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 973) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -343,7 +343,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.MetricTarget
     package struct MetricTarget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 974) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -366,7 +366,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.MetricValueStatus
     package struct MetricValueStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 975) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: Resource.Quantity? {
@@ -385,7 +385,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 976) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var describedObject: AutoscalingV2.CrossVersionObjectReference {
@@ -404,7 +404,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 977) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metric: AutoscalingV2.MetricIdentifier {
@@ -423,7 +423,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metric: AutoscalingV2.MetricIdentifier {
@@ -438,7 +438,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metric: AutoscalingV2.MetricIdentifier {
@@ -453,7 +453,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -468,7 +468,7 @@ extension AutoscalingV2 {
 
     /// k8s.io.api.autoscaling.v2.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {

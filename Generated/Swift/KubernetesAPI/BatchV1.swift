@@ -7,7 +7,7 @@ package enum BatchV1 {}
 extension BatchV1 {
     /// k8s.io.api.batch.v1.CronJob
     package struct CronJob: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -26,7 +26,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.CronJobList
     package struct CronJobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -41,7 +41,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.CronJobSpec
     package struct CronJobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schedule: String {
@@ -80,7 +80,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.CronJobStatus
     package struct CronJobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var active: [CoreV1.ObjectReference] {
@@ -99,7 +99,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.Job
     package struct Job: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -118,7 +118,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.JobCondition
     package struct JobCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -149,7 +149,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.JobList
     package struct JobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -164,7 +164,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.JobSpec
     package struct JobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var parallelism: Int32? {
@@ -235,7 +235,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.JobStatus
     package struct JobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [BatchV1.JobCondition] {
@@ -286,7 +286,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.JobTemplateSpec
     package struct JobTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -301,7 +301,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.PodFailurePolicy
     package struct PodFailurePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rules: [BatchV1.PodFailurePolicyRule] {
@@ -312,7 +312,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.PodFailurePolicyOnExitCodesRequirement
     package struct PodFailurePolicyOnExitCodesRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerName: String? {
@@ -331,7 +331,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.PodFailurePolicyOnPodConditionsPattern
     package struct PodFailurePolicyOnPodConditionsPattern: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -346,7 +346,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.PodFailurePolicyRule
     package struct PodFailurePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var action: String {
@@ -365,7 +365,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.SuccessPolicy
     package struct SuccessPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rules: [BatchV1.SuccessPolicyRule] {
@@ -376,7 +376,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.SuccessPolicyRule
     package struct SuccessPolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var succeededIndexes: String? {
@@ -391,7 +391,7 @@ extension BatchV1 {
 
     /// k8s.io.api.batch.v1.UncountedTerminatedPods
     package struct UncountedTerminatedPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var succeeded: [String] {

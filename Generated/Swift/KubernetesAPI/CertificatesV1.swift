@@ -7,7 +7,7 @@ package enum CertificatesV1 {}
 extension CertificatesV1 {
     /// k8s.io.api.certificates.v1.CertificateSigningRequest
     package struct CertificateSigningRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1007) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -26,7 +26,7 @@ extension CertificatesV1 {
 
     /// k8s.io.api.certificates.v1.CertificateSigningRequestCondition
     package struct CertificateSigningRequestCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1008) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -57,7 +57,7 @@ extension CertificatesV1 {
 
     /// k8s.io.api.certificates.v1.CertificateSigningRequestList
     package struct CertificateSigningRequestList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1009) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -72,7 +72,7 @@ extension CertificatesV1 {
 
     /// k8s.io.api.certificates.v1.CertificateSigningRequestSpec
     package struct CertificateSigningRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1010) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: [UInt8] {
@@ -111,7 +111,7 @@ extension CertificatesV1 {
 
     /// k8s.io.api.certificates.v1.CertificateSigningRequestStatus
     package struct CertificateSigningRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1011) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [CertificatesV1.CertificateSigningRequestCondition] {
@@ -126,7 +126,7 @@ extension CertificatesV1 {
 
     /// k8s.io.api.certificates.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1012) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {

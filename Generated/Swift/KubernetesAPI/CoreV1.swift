@@ -7,7 +7,7 @@ package enum CoreV1 {}
 extension CoreV1 {
     /// k8s.io.api.core.v1.AWSElasticBlockStoreVolumeSource
     package struct AWSElasticBlockStoreVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeID: String {
@@ -30,7 +30,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Affinity
     package struct Affinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodeAffinity: CoreV1.NodeAffinity? {
@@ -49,7 +49,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AppArmorProfile
     package struct AppArmorProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -64,7 +64,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AttachedVolume
     package struct AttachedVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -79,7 +79,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AvoidPods
     package struct AvoidPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preferAvoidPods: [CoreV1.PreferAvoidPodsEntry] {
@@ -90,7 +90,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AzureDiskVolumeSource
     package struct AzureDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var diskName: String {
@@ -121,7 +121,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AzureFilePersistentVolumeSource
     package struct AzureFilePersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var secretName: String {
@@ -144,7 +144,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AzureFileVolumeSource
     package struct AzureFileVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var secretName: String {
@@ -163,7 +163,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Binding
     package struct Binding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -178,7 +178,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CSIPersistentVolumeSource
     package struct CSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -225,7 +225,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CSIVolumeSource
     package struct CSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -252,7 +252,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Capabilities
     package struct Capabilities: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var add: [String] {
@@ -267,7 +267,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CephFSPersistentVolumeSource
     package struct CephFSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var monitors: [String] {
@@ -298,7 +298,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CephFSVolumeSource
     package struct CephFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var monitors: [String] {
@@ -329,7 +329,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CinderPersistentVolumeSource
     package struct CinderPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeID: String {
@@ -352,7 +352,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.CinderVolumeSource
     package struct CinderVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeID: String {
@@ -375,7 +375,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ClientIPConfig
     package struct ClientIPConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timeoutSeconds: Int32? {
@@ -386,7 +386,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ClusterTrustBundleProjection
     package struct ClusterTrustBundleProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String? {
@@ -413,7 +413,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ComponentCondition
     package struct ComponentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -436,7 +436,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ComponentStatus
     package struct ComponentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -451,7 +451,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ComponentStatusList
     package struct ComponentStatusList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -466,7 +466,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMap
     package struct ConfigMap: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -489,7 +489,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapEnvSource
     package struct ConfigMapEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -504,7 +504,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapKeySelector
     package struct ConfigMapKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -523,7 +523,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapList
     package struct ConfigMapList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -538,7 +538,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapNodeConfigSource
     package struct ConfigMapNodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -565,7 +565,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapProjection
     package struct ConfigMapProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -584,7 +584,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ConfigMapVolumeSource
     package struct ConfigMapVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -607,7 +607,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Container
     package struct Container: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -710,7 +710,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerImage
     package struct ContainerImage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var names: [String] {
@@ -725,7 +725,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerPort
     package struct ContainerPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -752,7 +752,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerResizePolicy
     package struct ContainerResizePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceName: String {
@@ -767,7 +767,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerState
     package struct ContainerState: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var waiting: CoreV1.ContainerStateWaiting? {
@@ -786,7 +786,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerStateRunning
     package struct ContainerStateRunning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var startedAt: MetaV1.Time {
@@ -797,7 +797,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerStateTerminated
     package struct ContainerStateTerminated: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exitCode: Int32 {
@@ -832,7 +832,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerStateWaiting
     package struct ContainerStateWaiting: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reason: String {
@@ -847,7 +847,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerStatus
     package struct ContainerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -910,7 +910,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ContainerUser
     package struct ContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linux: CoreV1.LinuxContainerUser? {
@@ -921,7 +921,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.DaemonEndpoint
     package struct DaemonEndpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var port: Int32 {
@@ -932,7 +932,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.DownwardAPIProjection
     package struct DownwardAPIProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [CoreV1.DownwardAPIVolumeFile] {
@@ -943,7 +943,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.DownwardAPIVolumeFile
     package struct DownwardAPIVolumeFile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -966,7 +966,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.DownwardAPIVolumeSource
     package struct DownwardAPIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [CoreV1.DownwardAPIVolumeFile] {
@@ -981,7 +981,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EmptyDirVolumeSource
     package struct EmptyDirVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var medium: String {
@@ -996,7 +996,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EndpointAddress
     package struct EndpointAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1019,7 +1019,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1042,7 +1042,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EndpointSubset
     package struct EndpointSubset: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var addresses: [CoreV1.EndpointAddress] {
@@ -1061,7 +1061,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Endpoints
     package struct Endpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -1076,7 +1076,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EndpointsList
     package struct EndpointsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -1091,7 +1091,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EnvFromSource
     package struct EnvFromSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var prefix: String {
@@ -1110,7 +1110,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EnvVar
     package struct EnvVar: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1129,7 +1129,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EnvVarSource
     package struct EnvVarSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var fieldRef: CoreV1.ObjectFieldSelector? {
@@ -1152,7 +1152,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EphemeralContainer
     package struct EphemeralContainer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ephemeralContainerCommon: CoreV1.EphemeralContainerCommon {
@@ -1167,7 +1167,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EphemeralContainerCommon
     package struct EphemeralContainerCommon: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1270,7 +1270,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EphemeralVolumeSource
     package struct EphemeralVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeClaimTemplate: CoreV1.PersistentVolumeClaimTemplate? {
@@ -1281,7 +1281,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -1348,7 +1348,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -1363,7 +1363,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EventSeries
     package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var count: Int32 {
@@ -1378,7 +1378,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.EventSource
     package struct EventSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var component: String {
@@ -1393,7 +1393,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ExecAction
     package struct ExecAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var command: [String] {
@@ -1404,7 +1404,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.FCVolumeSource
     package struct FCVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var targetWWNs: [String] {
@@ -1431,7 +1431,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.FlexPersistentVolumeSource
     package struct FlexPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -1458,7 +1458,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.FlexVolumeSource
     package struct FlexVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -1485,7 +1485,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.FlockerVolumeSource
     package struct FlockerVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var datasetName: String {
@@ -1500,7 +1500,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.GCEPersistentDiskVolumeSource
     package struct GCEPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pdName: String {
@@ -1523,7 +1523,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.GRPCAction
     package struct GRPCAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var port: Int32 {
@@ -1538,7 +1538,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.GitRepoVolumeSource
     package struct GitRepoVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var repository: String {
@@ -1557,7 +1557,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.GlusterfsPersistentVolumeSource
     package struct GlusterfsPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var endpoints: String {
@@ -1580,7 +1580,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.GlusterfsVolumeSource
     package struct GlusterfsVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var endpoints: String {
@@ -1599,7 +1599,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.HTTPGetAction
     package struct HTTPGetAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -1626,7 +1626,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.HTTPHeader
     package struct HTTPHeader: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1641,7 +1641,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.HostAlias
     package struct HostAlias: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1656,7 +1656,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.HostIP
     package struct HostIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1667,7 +1667,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.HostPathVolumeSource
     package struct HostPathVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -1682,7 +1682,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ISCSIPersistentVolumeSource
     package struct ISCSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var targetPortal: String {
@@ -1733,7 +1733,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ISCSIVolumeSource
     package struct ISCSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var targetPortal: String {
@@ -1784,7 +1784,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ImageVolumeSource
     package struct ImageVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: String {
@@ -1799,7 +1799,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.KeyToPath
     package struct KeyToPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -1818,7 +1818,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Lifecycle
     package struct Lifecycle: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var postStart: CoreV1.LifecycleHandler? {
@@ -1833,7 +1833,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LifecycleHandler
     package struct LifecycleHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exec: CoreV1.ExecAction? {
@@ -1856,7 +1856,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LimitRange
     package struct LimitRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -1871,7 +1871,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LimitRangeItem
     package struct LimitRangeItem: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -1902,7 +1902,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LimitRangeList
     package struct LimitRangeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -1917,7 +1917,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LimitRangeSpec
     package struct LimitRangeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var limits: [CoreV1.LimitRangeItem] {
@@ -1928,7 +1928,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LinuxContainerUser
     package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: Int64 {
@@ -1947,7 +1947,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.List
     package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -1962,7 +1962,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LoadBalancerIngress
     package struct LoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1985,7 +1985,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LoadBalancerStatus
     package struct LoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ingress: [CoreV1.LoadBalancerIngress] {
@@ -1996,7 +1996,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LocalObjectReference
     package struct LocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2007,7 +2007,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.LocalVolumeSource
     package struct LocalVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -2022,7 +2022,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ModifyVolumeStatus
     package struct ModifyVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var targetVolumeAttributesClassName: String {
@@ -2037,7 +2037,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NFSVolumeSource
     package struct NFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var server: String {
@@ -2056,7 +2056,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Namespace
     package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2075,7 +2075,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NamespaceCondition
     package struct NamespaceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2102,7 +2102,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NamespaceList
     package struct NamespaceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -2117,7 +2117,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NamespaceSpec
     package struct NamespaceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var finalizers: [String] {
@@ -2128,7 +2128,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NamespaceStatus
     package struct NamespaceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var phase: String {
@@ -2143,7 +2143,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Node
     package struct Node: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2162,7 +2162,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeAddress
     package struct NodeAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2177,7 +2177,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeAffinity
     package struct NodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requiredDuringSchedulingIgnoredDuringExecution: CoreV1.NodeSelector? {
@@ -2192,7 +2192,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeCondition
     package struct NodeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2223,7 +2223,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeConfigSource
     package struct NodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var configMap: CoreV1.ConfigMapNodeConfigSource? {
@@ -2234,7 +2234,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeConfigStatus
     package struct NodeConfigStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var assigned: CoreV1.NodeConfigSource? {
@@ -2257,7 +2257,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeDaemonEndpoints
     package struct NodeDaemonEndpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kubeletEndpoint: CoreV1.DaemonEndpoint {
@@ -2268,7 +2268,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeFeatures
     package struct NodeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var supplementalGroupsPolicy: Bool? {
@@ -2279,7 +2279,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeList
     package struct NodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -2294,7 +2294,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeProxyOptions
     package struct NodeProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -2305,7 +2305,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeRuntimeHandler
     package struct NodeRuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2320,7 +2320,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeRuntimeHandlerFeatures
     package struct NodeRuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var recursiveReadOnlyMounts: Bool? {
@@ -2335,7 +2335,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeSelector
     package struct NodeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodeSelectorTerms: [CoreV1.NodeSelectorTerm] {
@@ -2346,7 +2346,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeSelectorRequirement
     package struct NodeSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -2365,7 +2365,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeSelectorTerm
     package struct NodeSelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchExpressions: [CoreV1.NodeSelectorRequirement] {
@@ -2380,7 +2380,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeSpec
     package struct NodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podCIDR: String {
@@ -2415,7 +2415,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeStatus
     package struct NodeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacity: [String: Resource.Quantity] {
@@ -2474,7 +2474,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.NodeSystemInfo
     package struct NodeSystemInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var machineID: String {
@@ -2521,7 +2521,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ObjectFieldSelector
     package struct ObjectFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiVersion: String {
@@ -2536,7 +2536,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -2571,7 +2571,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolume
     package struct PersistentVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2590,7 +2590,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaim
     package struct PersistentVolumeClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2609,7 +2609,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimCondition
     package struct PersistentVolumeClaimCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2640,7 +2640,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimList
     package struct PersistentVolumeClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -2655,7 +2655,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimSpec
     package struct PersistentVolumeClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var accessModes: [String] {
@@ -2698,7 +2698,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimStatus
     package struct PersistentVolumeClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var phase: String {
@@ -2737,7 +2737,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimTemplate
     package struct PersistentVolumeClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2752,7 +2752,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeClaimVolumeSource
     package struct PersistentVolumeClaimVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var claimName: String {
@@ -2767,7 +2767,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeList
     package struct PersistentVolumeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -2782,7 +2782,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeSource
     package struct PersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var gcePersistentDisk: CoreV1.GCEPersistentDiskVolumeSource? {
@@ -2877,7 +2877,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeSpec
     package struct PersistentVolumeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacity: [String: Resource.Quantity] {
@@ -2924,7 +2924,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PersistentVolumeStatus
     package struct PersistentVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var phase: String {
@@ -2947,7 +2947,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PhotonPersistentDiskVolumeSource
     package struct PhotonPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pdID: String {
@@ -2962,7 +2962,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Pod
     package struct Pod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -2981,7 +2981,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodAffinity
     package struct PodAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
@@ -2996,7 +2996,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodAffinityTerm
     package struct PodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var labelSelector: MetaV1.LabelSelector? {
@@ -3027,7 +3027,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodAntiAffinity
     package struct PodAntiAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requiredDuringSchedulingIgnoredDuringExecution: [CoreV1.PodAffinityTerm] {
@@ -3042,7 +3042,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodAttachOptions
     package struct PodAttachOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stdin: Bool {
@@ -3069,7 +3069,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodCondition
     package struct PodCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -3100,7 +3100,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodDNSConfig
     package struct PodDNSConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nameservers: [String] {
@@ -3119,7 +3119,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodDNSConfigOption
     package struct PodDNSConfigOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -3134,7 +3134,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodExecOptions
     package struct PodExecOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stdin: Bool {
@@ -3165,7 +3165,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodIP
     package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -3176,7 +3176,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodList
     package struct PodList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -3191,7 +3191,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodLogOptions
     package struct PodLogOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var container: String {
@@ -3238,7 +3238,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodOS
     package struct PodOS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -3249,7 +3249,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodPortForwardOptions
     package struct PodPortForwardOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ports: [Int32] {
@@ -3260,7 +3260,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodProxyOptions
     package struct PodProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -3271,7 +3271,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodReadinessGate
     package struct PodReadinessGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditionType: String {
@@ -3282,7 +3282,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodResourceClaim
     package struct PodResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -3301,7 +3301,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodResourceClaimStatus
     package struct PodResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -3316,7 +3316,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSchedulingGate
     package struct PodSchedulingGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -3327,7 +3327,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSecurityContext
     package struct PodSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seLinuxOptions: CoreV1.SELinuxOptions? {
@@ -3386,7 +3386,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSignature
     package struct PodSignature: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podController: MetaV1.OwnerReference? {
@@ -3397,7 +3397,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSpec
     package struct PodSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumes: [CoreV1.Volume] {
@@ -3564,7 +3564,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodStatus
     package struct PodStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var phase: String {
@@ -3635,7 +3635,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodStatusResult
     package struct PodStatusResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -3650,7 +3650,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodTemplate
     package struct PodTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -3665,7 +3665,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodTemplateList
     package struct PodTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -3680,7 +3680,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodTemplateSpec
     package struct PodTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -3695,7 +3695,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PortStatus
     package struct PortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var port: Int32 {
@@ -3714,7 +3714,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PortworxVolumeSource
     package struct PortworxVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeID: String {
@@ -3733,7 +3733,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Preconditions
     package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -3744,7 +3744,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PreferAvoidPodsEntry
     package struct PreferAvoidPodsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSignature: CoreV1.PodSignature {
@@ -3767,7 +3767,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PreferredSchedulingTerm
     package struct PreferredSchedulingTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var weight: Int32 {
@@ -3782,7 +3782,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Probe
     package struct Probe: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var handler: CoreV1.ProbeHandler {
@@ -3817,7 +3817,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ProbeHandler
     package struct ProbeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var exec: CoreV1.ExecAction? {
@@ -3840,7 +3840,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ProjectedVolumeSource
     package struct ProjectedVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sources: [CoreV1.VolumeProjection] {
@@ -3855,7 +3855,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.QuobyteVolumeSource
     package struct QuobyteVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var registry: String {
@@ -3886,7 +3886,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RBDPersistentVolumeSource
     package struct RBDPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var monitors: [String] {
@@ -3925,7 +3925,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RBDVolumeSource
     package struct RBDVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var monitors: [String] {
@@ -3964,7 +3964,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RangeAllocation
     package struct RangeAllocation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -3983,7 +3983,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ReplicationController
     package struct ReplicationController: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -4002,7 +4002,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ReplicationControllerCondition
     package struct ReplicationControllerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -4029,7 +4029,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ReplicationControllerList
     package struct ReplicationControllerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -4044,7 +4044,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ReplicationControllerSpec
     package struct ReplicationControllerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32? {
@@ -4067,7 +4067,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ReplicationControllerStatus
     package struct ReplicationControllerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var replicas: Int32 {
@@ -4098,7 +4098,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -4113,7 +4113,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceFieldSelector
     package struct ResourceFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerName: String {
@@ -4132,7 +4132,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceHealth
     package struct ResourceHealth: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceID: String {
@@ -4147,7 +4147,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceQuota
     package struct ResourceQuota: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -4166,7 +4166,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceQuotaList
     package struct ResourceQuotaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -4181,7 +4181,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceQuotaSpec
     package struct ResourceQuotaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hard: [String: Resource.Quantity] {
@@ -4200,7 +4200,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceQuotaStatus
     package struct ResourceQuotaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hard: [String: Resource.Quantity] {
@@ -4215,7 +4215,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceRequirements
     package struct ResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var limits: [String: Resource.Quantity] {
@@ -4234,7 +4234,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ResourceStatus
     package struct ResourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -4249,7 +4249,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SELinuxOptions
     package struct SELinuxOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var user: String {
@@ -4272,7 +4272,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ScaleIOPersistentVolumeSource
     package struct ScaleIOPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var gateway: String {
@@ -4319,7 +4319,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ScaleIOVolumeSource
     package struct ScaleIOVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var gateway: String {
@@ -4366,7 +4366,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ScopeSelector
     package struct ScopeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchExpressions: [CoreV1.ScopedResourceSelectorRequirement] {
@@ -4377,7 +4377,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ScopedResourceSelectorRequirement
     package struct ScopedResourceSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var scopeName: String {
@@ -4396,7 +4396,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SeccompProfile
     package struct SeccompProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -4411,7 +4411,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Secret
     package struct Secret: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -4438,7 +4438,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretEnvSource
     package struct SecretEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -4453,7 +4453,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretKeySelector
     package struct SecretKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -4472,7 +4472,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretList
     package struct SecretList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -4487,7 +4487,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretProjection
     package struct SecretProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var localObjectReference: CoreV1.LocalObjectReference {
@@ -4506,7 +4506,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretReference
     package struct SecretReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -4521,7 +4521,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecretVolumeSource
     package struct SecretVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var secretName: String {
@@ -4544,7 +4544,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SecurityContext
     package struct SecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: CoreV1.Capabilities? {
@@ -4599,7 +4599,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SerializedReference
     package struct SerializedReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: CoreV1.ObjectReference {
@@ -4610,7 +4610,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Service
     package struct Service: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -4629,7 +4629,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceAccount
     package struct ServiceAccount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -4652,7 +4652,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceAccountList
     package struct ServiceAccountList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -4667,7 +4667,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceAccountTokenProjection
     package struct ServiceAccountTokenProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var audience: String {
@@ -4686,7 +4686,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceList
     package struct ServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -4701,7 +4701,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServicePort
     package struct ServicePort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -4732,7 +4732,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceProxyOptions
     package struct ServiceProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -4743,7 +4743,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceSpec
     package struct ServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ports: [CoreV1.ServicePort] {
@@ -4830,7 +4830,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.ServiceStatus
     package struct ServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var loadBalancer: CoreV1.LoadBalancerStatus {
@@ -4845,7 +4845,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SessionAffinityConfig
     package struct SessionAffinityConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var clientIP: CoreV1.ClientIPConfig? {
@@ -4856,7 +4856,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SleepAction
     package struct SleepAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -4867,7 +4867,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.StorageOSPersistentVolumeSource
     package struct StorageOSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeName: String {
@@ -4894,7 +4894,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.StorageOSVolumeSource
     package struct StorageOSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeName: String {
@@ -4921,7 +4921,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Sysctl
     package struct Sysctl: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -4936,7 +4936,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TCPSocketAction
     package struct TCPSocketAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var port: IntStr.IntOrString {
@@ -4951,7 +4951,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Taint
     package struct Taint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -4974,7 +4974,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Toleration
     package struct Toleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -5001,7 +5001,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TopologySelectorLabelRequirement
     package struct TopologySelectorLabelRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -5016,7 +5016,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TopologySelectorTerm
     package struct TopologySelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchLabelExpressions: [CoreV1.TopologySelectorLabelRequirement] {
@@ -5027,7 +5027,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TopologySpreadConstraint
     package struct TopologySpreadConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var maxSkew: Int32 {
@@ -5066,7 +5066,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TypedLocalObjectReference
     package struct TypedLocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroup: String? {
@@ -5085,7 +5085,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.TypedObjectReference
     package struct TypedObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroup: String? {
@@ -5108,7 +5108,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Volume
     package struct Volume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -5123,7 +5123,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeDevice
     package struct VolumeDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -5138,7 +5138,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeMount
     package struct VolumeMount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -5173,7 +5173,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeMountStatus
     package struct VolumeMountStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -5196,7 +5196,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeNodeAffinity
     package struct VolumeNodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var required: CoreV1.NodeSelector? {
@@ -5207,7 +5207,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeProjection
     package struct VolumeProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var secret: CoreV1.SecretProjection? {
@@ -5234,7 +5234,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeResourceRequirements
     package struct VolumeResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var limits: [String: Resource.Quantity] {
@@ -5249,7 +5249,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VolumeSource
     package struct VolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hostPath: CoreV1.HostPathVolumeSource? {
@@ -5376,7 +5376,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.VsphereVirtualDiskVolumeSource
     package struct VsphereVirtualDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumePath: String {
@@ -5399,7 +5399,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.WeightedPodAffinityTerm
     package struct WeightedPodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var weight: Int32 {
@@ -5414,7 +5414,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.WindowsSecurityContextOptions
     package struct WindowsSecurityContextOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var gmsaCredentialSpecName: String? {

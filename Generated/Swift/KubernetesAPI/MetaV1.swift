@@ -7,7 +7,7 @@ package enum MetaV1 {}
 extension MetaV1 {
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIGroup
     package struct APIGroup: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 535) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -30,7 +30,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIGroupList
     package struct APIGroupList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 536) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var groups: [MetaV1.APIGroup] {
@@ -41,7 +41,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIResource
     package struct APIResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -88,7 +88,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIResourceList
     package struct APIResourceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var groupVersion: String {
@@ -103,7 +103,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIVersions
     package struct APIVersions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var versions: [String] {
@@ -118,7 +118,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ApplyOptions
     package struct ApplyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 532) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -137,7 +137,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Condition
     package struct Condition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 533) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -168,7 +168,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.CreateOptions
     package struct CreateOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 534) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -187,7 +187,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.DeleteOptions
     package struct DeleteOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 535) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var gracePeriodSeconds: Int64? {
@@ -218,7 +218,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Duration
     package struct Duration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 536) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var duration: Int64 {
@@ -229,7 +229,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.FieldSelectorRequirement
     package struct FieldSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -248,7 +248,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.FieldsV1
     package struct FieldsV1: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -259,7 +259,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GetOptions
     package struct GetOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceVersion: String {
@@ -270,7 +270,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupKind
     package struct GroupKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -285,7 +285,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupResource
     package struct GroupResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -300,7 +300,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersion
     package struct GroupVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -315,7 +315,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionForDiscovery
     package struct GroupVersionForDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var groupVersion: String {
@@ -330,7 +330,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionKind
     package struct GroupVersionKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -349,7 +349,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionResource
     package struct GroupVersionResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -368,7 +368,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.LabelSelector
     package struct LabelSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchLabels: [String: String] {
@@ -383,7 +383,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.LabelSelectorRequirement
     package struct LabelSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
@@ -402,7 +402,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.List
     package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -417,7 +417,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ListMeta
     package struct ListMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var selfLink: String {
@@ -440,7 +440,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ListOptions
     package struct ListOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var labelSelector: String {
@@ -487,7 +487,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ManagedFieldsEntry
     package struct ManagedFieldsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var manager: String {
@@ -522,7 +522,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.MicroTime
     package struct MicroTime: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -537,7 +537,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ObjectMeta
     package struct ObjectMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -604,7 +604,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.OwnerReference
     package struct OwnerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -635,7 +635,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata
     package struct PartialObjectMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -646,7 +646,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadataList
     package struct PartialObjectMetadataList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -661,14 +661,14 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Patch
     package struct Patch: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PatchOptions
     package struct PatchOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -691,7 +691,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Preconditions
     package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -706,7 +706,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.RootPaths
     package struct RootPaths: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var paths: [String] {
@@ -717,7 +717,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ServerAddressByClientCIDR
     package struct ServerAddressByClientCIDR: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var clientCIDR: String {
@@ -732,7 +732,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Status
     package struct Status: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -763,7 +763,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.StatusCause
     package struct StatusCause: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reason: String {
@@ -782,7 +782,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.StatusDetails
     package struct StatusDetails: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -813,7 +813,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.TableOptions
     package struct TableOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var includeObject: String {
@@ -824,7 +824,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Time
     package struct Time: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -839,7 +839,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Timestamp
     package struct Timestamp: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -854,7 +854,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.TypeMeta
     package struct TypeMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -869,7 +869,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.UpdateOptions
     package struct UpdateOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -888,7 +888,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Verbs
     package struct Verbs: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -899,7 +899,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.WatchEvent
     package struct WatchEvent: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {

@@ -7,7 +7,7 @@ package enum Resource {}
 extension Resource {
     /// k8s.io.apimachinery.pkg.api.resource.Quantity
     package struct Quantity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var string: String {
@@ -18,7 +18,7 @@ extension Resource {
 
     /// k8s.io.apimachinery.pkg.api.resource.QuantityValue
     package struct QuantityValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var string: String {

@@ -6,14 +6,14 @@ package enum PluginRegistration {}
 extension PluginRegistration {
     /// pluginregistration.InfoRequest
     package struct InfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// pluginregistration.PluginInfo
     package struct PluginInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -36,7 +36,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatus
     package struct RegistrationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pluginRegistered: Bool {
@@ -51,7 +51,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatusResponse
     package struct RegistrationStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }

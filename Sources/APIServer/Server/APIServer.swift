@@ -44,7 +44,13 @@ package final class APIServer: Sendable {
         let names = Mutex(SystemRandomNumberGenerator())
         let makeUID: @Sendable () -> String = { names.withLock { RandomText.uuid(using: &$0) } }
         let encryption = try configuration.encryptionProviderConfig.map { path in
-            try EncryptionAtRest(path: path, resources: .builtIn, clock: clock, logger: logger, makeUID: makeUID)
+            try EncryptionAtRest(
+                path: path,
+                resources: .builtIn(with: configuration.features),
+                clock: clock,
+                logger: logger,
+                makeUID: makeUID
+            )
         }
         self.encryption = encryption
         self.baseStore = store

@@ -16,7 +16,7 @@ extension CELEvaluator {
 
     private static func member(_ name: String, of value: CELValue) throws(CELEvaluationError) -> CELValue? {
         switch value {
-        case .map(let map): map[key: .string(name)]
+        case .map(let map): map[key: .string(name)] ?? map.fallback
         case .object(let object): try object.field(name)
         default: nil
         }
@@ -41,7 +41,7 @@ extension CELEvaluator {
         }
         switch value {
         case .map(let map):
-            let element = CELKey(index).flatMap { map[key: $0] }
+            let element = CELKey(index).flatMap { map[key: $0] } ?? map.fallback
             if isOptional { return .optional(element) }
             guard let element else { throw .noSuchKey(index.text ?? "?") }
             return element

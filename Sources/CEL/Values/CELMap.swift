@@ -2,6 +2,8 @@
 package struct CELMap: Sendable {
     package private(set) var keys: [CELKey] = []
     private var values: [CELKey: CELValue] = [:]
+    /// The value that selecting or indexing finds under any key that the map lacks; nil where that is an error.
+    package var fallback: CELValue?
 
     package init() {}
 

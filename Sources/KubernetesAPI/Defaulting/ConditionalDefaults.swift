@@ -12,6 +12,7 @@ enum ConditionalDefaults {
         Self.addAutoscaling(&table)
         Self.addConfiguration(&table)
         Self.addExtensions(&table)
+        Self.addDevices(&table)
         return table.functions
     }()
 

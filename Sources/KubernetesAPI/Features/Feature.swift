@@ -1,5 +1,7 @@
 /// A feature that Kubernetes 1.32 has and leaves switched off, and that can be switched on here.
 package enum Feature: String, CaseIterable, Sendable {
+    /// Devices by ResourceClaims, and the API `resource.k8s.io/v1beta1` (KEP-4381).
+    case dynamicResourceAllocation = "DynamicResourceAllocation"
     /// HorizontalPodAutoscalers with `minReplicas: 0` (KEP-2021).
     case hpaScaleToZero = "HPAScaleToZero"
     /// Volumes that hold what an image does (KEP-4639).
@@ -18,5 +20,5 @@ package enum Feature: String, CaseIterable, Sendable {
     case userNamespacesSupport = "UserNamespacesSupport"
 
     /// Kubernetes 1.32 calls it a beta feature; the others are alpha.
-    var isBeta: Bool { self == .procMountType || self == .userNamespacesSupport }
+    var isBeta: Bool { [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport].contains(self) }
 }

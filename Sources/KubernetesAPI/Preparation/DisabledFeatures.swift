@@ -21,7 +21,7 @@ package enum DisabledFeatures {
         "ClusterTrustBundleProjection", "CoordinatedLeaderElection", "DynamicResourceAllocation", "ImageVolume",
         "InPlacePodVerticalScaling", "InPlacePodVerticalScalingAllocatedStatus", "PodLevelResources", "ProcMountType",
         "ResourceHealthStatus", "SELinuxChangePolicy", "SupplementalGroupsPolicy", "UserNamespacesSupport",
-        "VolumeAttributesClass", "MaxUnavailableStatefulSet",
+        "VolumeAttributesClass", "MaxUnavailableStatefulSet", "DRAAdminAccess", "DRAResourceClaimDeviceStatus",
     ]
 
     /// Fields of which the schema does not say what they belong to.

@@ -9,6 +9,7 @@ package enum QuotaUsage {
         "configmaps", "persistentvolumeclaims", "replicationcontrollers", "resourcequotas", "secrets", "services",
     ]
     private static let classMark = ".storageclass.storage.k8s.io/"
+    private static let devicesSuffix = ".deviceclass.resource.k8s.io/devices"
 
     /// An object's usage, by quota resource name; `resource` is the object's kind.
     package static func of(_ object: Message, _ resource: GroupResource, now: Instant) -> [String: Quantity] {
@@ -28,6 +29,13 @@ package enum QuotaUsage {
         case CoreV1.Service.schema: usage.merge(Self.service(CoreV1.Service(underlying: object))) { $1 }
         case CoreV1.PersistentVolumeClaim.schema:
             usage.merge(Self.claim(CoreV1.PersistentVolumeClaim(underlying: object))) { $1 }
+        case ResourceV1beta1.ResourceClaim.schema:
+            for request in ResourceV1beta1.ResourceClaim(underlying: object).spec.devices.requests {
+                // A request for all devices counts as the most that it can get.
+                let count = request.allocationMode == "All" ? Int64(ResourceClaims.devicesMax) : request.count
+                let name = request.deviceClassName + Self.devicesSuffix
+                usage[name] = (usage[name] ?? .zero) + Quantity(count)
+            }
         default: break
         }
         return usage
@@ -36,6 +44,9 @@ package enum QuotaUsage {
     /// True if objects of a kind count against the quota resource `name`.
     package static func concerns(_ name: String, _ resource: GroupResource) -> Bool {
         if name == "count/\(resource)" { return true }
+        if resource.group == "resource.k8s.io" {
+            return resource.resource == "resourceclaims" && name.hasSuffix(Self.devicesSuffix)
+        }
         guard resource.group.isEmpty else { return false }
         switch resource.resource {
         case "pods":

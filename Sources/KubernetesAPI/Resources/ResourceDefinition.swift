@@ -42,6 +42,8 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var listSchema: MessageSchema?
     /// The CRD's description of its objects; nil for built-in kinds.
     package var custom: CustomKind?
+    /// The feature gate without which it is not served.
+    package var feature: Feature?
     /// Its definition is being deleted: nothing new is made.
     package var isTerminating = false
 

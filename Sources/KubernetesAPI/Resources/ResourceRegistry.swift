@@ -12,14 +12,24 @@ package struct ResourceRegistry: Sendable {
     /// The resources that Kubernetes 1.32 serves by default.
     package static let builtIn = Self.builtIn(with: FeatureGates())
 
+    /// The resources that Kubernetes 1.32 serves with every feature gate on.
+    package static let withAllFeatures = Self.builtIn(with: FeatureGates(Set(Feature.allCases)))
+
     /// The resources that Kubernetes 1.32 serves with these feature gates.
     package static func builtIn(with gates: FeatureGates) -> ResourceRegistry {
-        let resources = ResourceTable.builtIn.resources.map { resource in
+        let resources = ResourceTable.builtIn.resources.filter { $0.feature.map(gates.has) ?? true }.map { resource in
             var resource = resource
             resource.subresources.removeAll { part in part.feature.map { !gates.has($0) } ?? false }
             return resource
         }
-        return ResourceRegistry(resources: resources, groups: ResourceTable.builtIn.groups)
+        let served = Set(resources.map(\.group))
+        let groups = ResourceTable.builtIn.groups.filter { served.contains($0.group) }
+        return ResourceRegistry(resources: resources, groups: groups)
+    }
+
+    /// Finds the built-in resource of a kind, be it served by default or behind a feature gate.
+    package static func known(_ kind: GroupVersionKind) -> ResourceDefinition? {
+        Self.builtIn.resource(of: kind) ?? Self.withAllFeatures.resource(of: kind)
     }
 
     private static let schemas: [GroupVersionKind: MessageSchema] = {
@@ -102,8 +112,6 @@ extension TypedMessage {
     /// - Precondition: the type is a kind, not a part of one.
     package static var groupVersionKind: GroupVersionKind { Self.schema.declaredKind }
 
-    /// The resource of the kind as served by default; nil where it is none.
-    package static var resourceDefinition: ResourceDefinition? {
-        ResourceRegistry.builtIn.resource(of: Self.groupVersionKind)
-    }
+    /// The resource of the kind; nil where it is none.
+    package static var resourceDefinition: ResourceDefinition? { ResourceRegistry.known(Self.groupVersionKind) }
 }

@@ -23,6 +23,7 @@ extension ResourceTable {
         table.addNode()
         table.addPolicy()
         table.addRBAC()
+        table.addResource()
         table.addScheduling()
         table.addStorage()
         return (table.groups, table.entries.map { $0.definition })
@@ -232,6 +233,18 @@ extension ResourceTable {
         self.clusterScoped("clusterroles", RBACV1.ClusterRole.schema).stored(hash: "bYE5ZWDrJ44=").createsOnUpdate()
         self.namespaced("rolebindings", RBACV1.RoleBinding.schema).stored(hash: "eGsCzGH6b1g=").createsOnUpdate()
         self.namespaced("roles", RBACV1.Role.schema).stored(hash: "7FuwZcIIItM=").createsOnUpdate()
+    }
+
+    private func addResource() {
+        self.group("resource.k8s.io", version: "v1beta1", priority: 16200, versionPriority: 9)
+        self.clusterScoped("deviceclasses", ResourceV1beta1.DeviceClass.schema).behind(.dynamicResourceAllocation)
+            .stored(hash: "OgEE055Fbnc=").generation(bumpedBy: "spec")
+        self.namespaced("resourceclaims", ResourceV1beta1.ResourceClaim.schema).behind(.dynamicResourceAllocation)
+            .stored(hash: "RnQSwRxMnsw=").status(resetting: "spec")
+        self.namespaced("resourceclaimtemplates", ResourceV1beta1.ResourceClaimTemplate.schema)
+            .behind(.dynamicResourceAllocation).stored(hash: "F6aZtQPvFlU=")
+        self.clusterScoped("resourceslices", ResourceV1beta1.ResourceSlice.schema).behind(.dynamicResourceAllocation)
+            .stored(hash: "7r9IQQZblMY=").generation(bumpedBy: "spec")
     }
 
     private func addScheduling() {

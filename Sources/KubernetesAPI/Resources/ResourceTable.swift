@@ -118,6 +118,13 @@ extension ResourceTable {
             return self
         }
 
+        /// It is served only with a feature gate.
+        @discardableResult @inline(never)
+        func behind(_ feature: Feature) -> Entry {
+            self.definition.feature = feature
+            return self
+        }
+
         /// An update of an absent object creates it.
         @discardableResult @inline(never)
         func createsOnUpdate() -> Entry {

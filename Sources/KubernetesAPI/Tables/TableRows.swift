@@ -23,6 +23,7 @@ enum TableRows {
         Self.addEvents(&rows)
         Self.addStorage(&rows)
         Self.addStorageDrivers(&rows)
+        Self.addDevices(&rows)
         Self.addPolicy(&rows)
         Self.addAutoscaling(&rows)
         Self.addAccess(&rows)

@@ -52,6 +52,9 @@ enum ImmutableFields {
         ],
         StorageV1.VolumeAttachment.schema: ["spec"],
         CertificatesV1.CertificateSigningRequest.schema: ["spec"],
+        ResourceV1beta1.ResourceClaim.schema: ["spec"],
+        ResourceV1beta1.ResourceClaimTemplate.schema: ["spec"],
+        ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
     ]
 
     static func errors(_ object: Message, from old: Message) -> [FieldError] {

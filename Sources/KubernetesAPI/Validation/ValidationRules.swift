@@ -50,6 +50,8 @@ enum ValidationRules {
         StorageClassRules.register(&table)
         StorageDriverRules.register(&table)
         VolumeAttachmentRules.register(&table)
+        ResourceClaimRules.register(&table)
+        ResourceSliceRules.register(&table)
         ResourceQuotaRules.register(&table)
         LimitRangeRules.register(&table)
         PolicyRules.register(&table)

@@ -5,8 +5,8 @@ struct FeatureGateTests {
     @Test(arguments: [
         ("", []),
         ("ImageVolume=true, ProcMountType=T", [Feature.imageVolume, .procMountType]),
-        ("AllBeta=true", [.procMountType, .userNamespacesSupport]),
-        ("ProcMountType=false,AllBeta=true", [.userNamespacesSupport]),
+        ("AllBeta=true", [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport]),
+        ("ProcMountType=false,AllBeta=true", [.dynamicResourceAllocation, .userNamespacesSupport]),
         ("ImageVolume=true,ImageVolume=false", []),
     ])
     func areNamedAsForKubernetes(_ text: String, _ expected: [Feature]) throws {

@@ -61,7 +61,7 @@ struct AuditObjects {
     private static func schema(of kind: GroupVersionKind) -> MessageSchema? {
         if kind.kind == "Status" { return MetaV1.Status.schema }
         if kind.kind == "DeleteOptions" { return MetaV1.DeleteOptions.schema }
-        let resources = ResourceRegistry.builtIn
+        let resources = ResourceRegistry.withAllFeatures
         if let definition = resources.resource(of: kind) { return definition.schema }
         guard kind.kind.hasSuffix("List") else { return nil }
         let item = GroupVersionKind(apiVersion: kind.apiVersion, kind: String(kind.kind.dropLast(4)))

@@ -33,6 +33,15 @@ struct NodeRestriction: AdmissionStep {
             guard attributes.object.objectMeta.name == node else {
                 throw attributes.forbidden("can only access CSINode with the same name as the requesting node")
             }
+        case GroupResource(group: "resource.k8s.io", resource: "resourceslices"):
+            guard (attributes.old ?? attributes.object).as(ResourceV1beta1.ResourceSlice.self)?.spec.nodeName == node
+            else {
+                let verb =
+                    attributes.operation == .create ? "create" : attributes.operation == .delete ? "delete" : "update"
+                throw attributes.forbidden(
+                    "can only \(verb) ResourceSlice with the same NodeName as the requesting node"
+                )
+            }
         default: break
         }
     }
@@ -152,6 +161,7 @@ struct NodeRestriction: AdmissionStep {
         let references = PodReferences(spec)
         if !references.secrets.isEmpty { return "secrets" }
         if !references.configMaps.isEmpty { return "configmaps" }
+        if !spec.resourceClaims.isEmpty { return "resourceclaims" }
         if references.usesTrustBundles { return "clustertrustbundles" }
         let sources = spec.volumes.map(\.volumeSource)
         let hasClaims = sources.contains { $0.persistentVolumeClaim != nil || $0.ephemeral != nil }

@@ -16,23 +16,25 @@ struct APIServiceRegistration: Sendable {
     /// The group that a server of the administrator's may take over. Its announcement is made where there is none, and
     /// never corrected.
     private static let replaceableGroup = MetricsV1beta1.NodeMetrics.schema.group
-    private static let builtIn = ResourceRegistry.builtIn.groups.filter { $0.group != Self.ownGroup }.map { group in
-        let management = group.group == Self.replaceableGroup ? nil : Self.once
-        return Self.local(
-            group,
-            management: management,
-            groupPriority: group.groupPriorityMinimum,
-            versionPriority: group.versionPriority
-        )
-    }
 
     let service: ResourceService
     let services: APIServices
 
+    private var builtIn: [APIService] {
+        ResourceRegistry.builtIn(with: self.service.features).groups.filter { $0.group != Self.ownGroup }.map { group in
+            Self.local(
+                group,
+                management: group.group == Self.replaceableGroup ? nil : Self.once,
+                groupPriority: group.groupPriorityMinimum,
+                versionPriority: group.versionPriority
+            )
+        }
+    }
+
     /// Makes what is missing of the server's own, all at once so that the store writes it to disk together, and takes
     /// away what is no longer offered.
     func announceBuiltIn() async throws {
-        let wanted = Self.builtIn
+        let wanted = self.builtIn
         let present = try await self.services.objects.list().map { APIService(underlying: $0) }
         let names = Set(wanted.map(\.metadata.name))
         let obsolete = present.filter { $0.management == Self.once && !names.contains($0.metadata.name) }
@@ -72,7 +74,7 @@ struct APIServiceRegistration: Sendable {
         let custom = self.service.resources.groups.filter { versions.contains($0.apiVersion) }
             // Among those of the same priority, versions are put in order by their names.
             .map { Self.local($0, management: Self.always, groupPriority: 1000, versionPriority: 100) }
-        let wanted = custom + Self.builtIn.filter { $0.spec.group == Self.replaceableGroup }
+        let wanted = custom + self.builtIn.filter { $0.spec.group == Self.replaceableGroup }
         let present = self.services.all
         let names = Set(wanted.map(\.metadata.name))
         for service in wanted {

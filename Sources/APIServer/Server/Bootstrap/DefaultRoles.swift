@@ -8,7 +8,7 @@ struct DefaultRoles: Sendable {
     /// Makes what is missing and completes what is there, all at once so that the store writes it to disk together.
     func keep() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
-            let table = RoleTable.builtIn
+            let table = RoleTable.builtIn(with: self.service.features)
             for role in table.clusterRoles {
                 group.addTask { try await self.keep(role) { RoleReconciliation.corrected($0, by: role) } }
             }

@@ -33,6 +33,10 @@ struct NodeAuthorizer: Authorizer {
             case ("coordination.k8s.io", "leases"): return Self.decideLease(node, request)
             case ("storage.k8s.io", "csinodes"):
                 return Self.decideOwn(node: node, request: request, one: "a CSINode", kind: "CSINode")
+            case ("resource.k8s.io", "resourceclaims"):
+                if let refusal = Self.refusalOfAllButGet(request) { return refusal }
+                return try await self.related(to: node, request: request) { $0.resourceClaims.contains(request.name) }
+            case ("resource.k8s.io", "resourceslices"): return try await self.decideSlice(node, request)
             case ("", "nodes"): return Self.decideNode(node, request)
             case ("", "pods"): return try await self.decidePod(node, request)
             default: break
@@ -130,6 +134,21 @@ struct NodeAuthorizer: Authorizer {
             if found?.spec.volumeName == request.name { return .allowed() }
         }
         return Self.unrelated(node)
+    }
+
+    /// The node of a new ResourceSlice is only in its body: admission looks at it.
+    private func decideSlice(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
+        guard request.subresource.isEmpty else { return .noOpinion("cannot authorize ResourceSlice subresources") }
+        switch request.verb {
+        case "create": return .allowed()
+        case "get", "update", "patch", "delete":
+            let found = try await self.stored.find(ResourceV1beta1.ResourceSlice.self, name: request.name)
+            return found?.spec.nodeName == node ? .allowed() : Self.unrelated(node)
+        case "list", "watch", "deletecollection":
+            if request.requires("spec.nodeName", node) { return .allowed() }
+            return .noOpinion("can only list/watch/deletecollection resourceslices with nodeName field selector")
+        default: return .noOpinion
+        }
     }
 
     private func decideToken(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {

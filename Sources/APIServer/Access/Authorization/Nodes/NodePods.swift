@@ -15,6 +15,7 @@ final class NodePods: Sendable {
         var secrets: Set<String>
         var configMaps: Set<String>
         var claims: Set<String>
+        var resourceClaims: [String]
         /// The store's revision that it is of.
         var revision: Int64
 
@@ -29,6 +30,7 @@ final class NodePods: Sendable {
             self.secrets = references.secrets
             self.configMaps = references.configMaps
             self.claims = Set(pod.spec.volumes.compactMap(pod.claimName(of:)))
+            self.resourceClaims = ResourceClaims.names(of: pod)
             self.revision = Int64(pod.metadata.resourceVersion) ?? 0
         }
     }

@@ -53,6 +53,14 @@ struct RoleTable {
         self.clusterRoles.append(role)
     }
 
+    /// Adds rules to a ClusterRole that has been declared.
+    mutating func extend(clusterRole name: String, rules: (inout Rules) -> Void) {
+        guard let place = self.clusterRoles.firstIndex(where: { $0.metadata.name == name }) else {
+            preconditionFailure("the ClusterRole \(name) must have been declared")
+        }
+        self.clusterRoles[place].rules += Rules(rules).all
+    }
+
     /// Declares a Role.
     @inline(never)
     mutating func role(_ name: String, namespace: String, rules: (inout Rules) -> Void) {
@@ -158,6 +166,7 @@ extension RoleTable {
         case node = "node.k8s.io"
         case policy
         case rbac = "rbac.authorization.k8s.io"
+        case resource = "resource.k8s.io"
         case storage = "storage.k8s.io"
     }
 

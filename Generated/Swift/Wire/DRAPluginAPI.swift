@@ -1,0 +1,129 @@
+// Made by protoc-gen-martlet from kubelet/dra.proto. Do not edit.
+
+/// The messages of k8s.io.kubelet.pkg.apis.dra.v1beta1.
+package enum DRAPluginAPI {}
+
+extension DRAPluginAPI {
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Claim
+    package struct Claim: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var namespace: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var uid: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var name: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Device
+    package struct Device: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var requestNames: [String] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        package var poolName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var deviceName: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var cdiDeviceIds: [String] {
+            get { self.underlying[list: 4] }
+            set { self.underlying[list: 4] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesRequest
+    package struct NodePrepareResourcesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var claims: [DRAPluginAPI.Claim] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourceResponse
+    package struct NodePrepareResourceResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var devices: [DRAPluginAPI.Device] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        package var error: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesResponse
+    package struct NodePrepareResourcesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var claims: [String: DRAPluginAPI.NodePrepareResourceResponse] {
+            get { self.underlying[map: 1] }
+            set { self.underlying[map: 1] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesRequest
+    package struct NodeUnprepareResourcesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var claims: [DRAPluginAPI.Claim] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourceResponse
+    package struct NodeUnprepareResourceResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var error: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesResponse
+    package struct NodeUnprepareResourcesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var claims: [String: DRAPluginAPI.NodeUnprepareResourceResponse] {
+            get { self.underlying[map: 1] }
+            set { self.underlying[map: 1] = newValue }
+        }
+    }
+
+    /// The methods of k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin.
+    package enum DRAPluginService {
+        package static let nodePrepareResources = RPCMethod<DRAPluginAPI.NodePrepareResourcesRequest, DRAPluginAPI.NodePrepareResourcesResponse>(
+            service: "k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin", name: "NodePrepareResources",
+            clientStreaming: false, serverStreaming: false)
+        package static let nodeUnprepareResources = RPCMethod<DRAPluginAPI.NodeUnprepareResourcesRequest, DRAPluginAPI.NodeUnprepareResourcesResponse>(
+            service: "k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin", name: "NodeUnprepareResources",
+            clientStreaming: false, serverStreaming: false)
+    }
+
+}
