@@ -1,6 +1,6 @@
 package import Core
 package import Identity
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 package import Logging
 
@@ -25,6 +25,8 @@ package struct ControllerManager: Sendable {
         package var terminatedPodThreshold = 12_500
         /// The authority that signs certificates on request; nil: none is signed.
         package var signingAuthority: CertificateAuthority?
+        /// The feature gates; they must serve no resource that the API server's do not.
+        package var features = FeatureGates()
         /// Controllers that run beside those that Kubernetes starts by default.
         package var additionalControllers: [any Controller] = []
         /// Wait to be the only one; nil where there is no other: the name of this process among its like.
@@ -102,22 +104,26 @@ package struct ControllerManager: Sendable {
 
     private func controllers() throws -> [any Controller] {
         let monitor = NodeMonitor(self.configuration.nodeLifecycle)
+        let resources = ResourceRegistry.builtIn(with: self.configuration.features)
         var controllers: [any Controller] = [
             DeploymentController(), ReplicaSetController(), ReplicationManager(), EndpointsController(),
-            EndpointSliceController(), EndpointSliceMirroringController(), NamespaceController(),
+            EndpointSliceController(), EndpointSliceMirroringController(), NamespaceController(resources: resources),
             ServiceAccountController(),
-            RootCAController(rootCAPEM: self.configuration.rootCAPEM), GarbageCollector(),
+            RootCAController(rootCAPEM: self.configuration.rootCAPEM), GarbageCollector(resources: resources),
             NodeLifecycleController(monitor: monitor), TaintEvictionController(monitor: monitor),
             PodGarbageController(terminatedPodThreshold: self.configuration.terminatedPodThreshold),
             JobController(), JobOrphanController(), FinishedJobController(), DaemonSetController(),
             StatefulSetController(), CronJobController(), VolumeBinderController(),
-            ResourceQuotaController(clock: self.configuration.clock), ClaimProtectionController(),
+            ResourceQuotaController(resources: resources, clock: self.configuration.clock), ClaimProtectionController(),
             VolumeProtectionController(), VolumeAttachmentController(), EphemeralVolumeController(),
             ClusterRoleAggregationController(), AccountTokenController(),
             CertificateApprovalController(), CertificateCleaner(),
             AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
             HorizontalPodAutoscalerController(), NodeTTLController(), LegacyTokenCleaner(),
         ]
+        if self.configuration.features.has(.dynamicResourceAllocation) {
+            controllers += [ResourceClaimController(), ResourceClaimCleaner()]
+        }
         if let authority = self.configuration.signingAuthority {
             controllers.append(CertificateSigningController(authority: authority))
         }
@@ -199,6 +205,8 @@ enum ControllerAccount {
         NodeIPAMController.name: "node-controller",
         NodeRouteController.name: "route-controller",
         PodGarbageController.name: "pod-garbage-collector",
+        ResourceClaimCleaner.name: "resource-claim-controller",
+        ResourceClaimController.name: "resource-claim-controller",
         RootCAController.name: "root-ca-cert-publisher",
         ServiceAccountController.name: "service-account-controller",
         ServiceLoadBalancerController.name: "service-controller",

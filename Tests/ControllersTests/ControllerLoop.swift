@@ -29,7 +29,7 @@ struct ControllerLoop<C: Controller>: Loop {
     }
 
     mutating func changed(_ resource: GroupVersionResource, _ change: ObjectChange, _ world: World) {
-        let isCustom = ResourceRegistry.builtIn.resource(resource) == nil
+        let isCustom = ResourceRegistry.withAllFeatures.resource(resource) == nil
         for watch in self.controller.watches where isCustom ? watch.resource == nil : watch.resource == resource {
             for key in watch.keys(resource, change, world) { self.queue.add(key) }
         }

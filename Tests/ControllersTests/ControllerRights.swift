@@ -8,7 +8,11 @@ import Wire
 /// What the roles of Kubernetes let each controller do, as the service account that it has.
 enum ControllerRights {
     private static let roles: [String: [RBACV1.PolicyRule]] = {
-        Dictionary(RoleTable.builtIn.clusterRoles.map { ($0.metadata.name, $0.rules) }) { first, _ in first }
+        Dictionary(
+            RoleTable.builtIn(with: FeatureGates(Set(Feature.allCases))).clusterRoles.map {
+                ($0.metadata.name, $0.rules)
+            }
+        ) { first, _ in first }
     }()
 
     /// What a controller wants and may not do.

@@ -269,7 +269,7 @@ struct Simulation {
             version: object.schema.version ?? "",
             kind: object.schema.shortName
         )
-        guard let definition = ResourceRegistry.builtIn.resource(of: kind) else {
+        guard let definition = ResourceRegistry.known(kind) else {
             preconditionFailure("\(kind) must be served")
         }
         return definition.groupVersionResource

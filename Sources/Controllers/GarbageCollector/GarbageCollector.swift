@@ -1,5 +1,5 @@
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
@@ -18,12 +18,12 @@ package struct GarbageCollector: Controller {
     private let graph: OwnerGraph
 
     /// Makes the collector for all resources that the server serves, custom ones too, but events, which nobody owns.
-    package init() {
-        let resources = ResourceRegistry.builtIn.resources.filter { definition in
+    package init(resources served: ResourceRegistry = .builtIn) {
+        let resources = served.resources.filter { definition in
             definition.verbs.contains(.delete) && definition.verbs.contains(.watch) && definition.isPrimary
                 && definition.kind != "Event"
         }
-        self.graph = OwnerGraph(builtIn: resources.map(\.groupVersionResource))
+        self.graph = OwnerGraph(served: served, builtIn: resources.map(\.groupVersionResource))
     }
 
     package var watches: [Watch<GarbageKey>] {
@@ -104,7 +104,7 @@ package struct GarbageCollector: Controller {
         let kind = GroupVersionKind(
             group: resource.group,
             version: resource.version,
-            kind: ResourceRegistry.builtIn.resource(resource)?.kind ?? custom ?? ""
+            kind: ResourceRegistry.withAllFeatures.resource(resource)?.kind ?? custom ?? ""
         )
         let object = CoreV1.ObjectReference {
             $0.apiVersion = kind.apiVersion

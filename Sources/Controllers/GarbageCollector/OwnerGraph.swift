@@ -24,6 +24,7 @@ struct OwnerGraph {
         case unknown
     }
 
+    let served: ResourceRegistry
     let builtIn: [GroupVersionResource]
 
     /// The objects that name an object of this uid as an owner, in order.
@@ -64,8 +65,8 @@ struct OwnerGraph {
         let kind = GroupVersionKind(apiVersion: reference.apiVersion, kind: reference.kind)
         // The version may be one that is served no more; the group's kind is the same.
         let definition =
-            ResourceRegistry.builtIn.resource(of: kind)
-            ?? ResourceRegistry.builtIn.resources.first { $0.groupKind == kind.groupKind }
+            self.served.resource(of: kind)
+            ?? self.served.resources.first { $0.groupKind == kind.groupKind }
         if let definition {
             let resource = definition.groupVersionResource
             return self.builtIn.contains(resource) ? (resource, definition.isNamespaced) : nil

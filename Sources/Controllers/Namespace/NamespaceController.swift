@@ -1,5 +1,5 @@
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
@@ -13,11 +13,11 @@ package struct NamespaceController: Controller {
     private let contents: [GroupVersionResource]
 
     /// Makes the controller for all resources that the server serves.
-    package init() {
+    package init(resources: ResourceRegistry = .builtIn) {
         // Pods last, so that what would make new ones is gone before them; events after all that tells of itself.
         let late = [CoreV1.Pod.resource, CoreV1.Event.resource]
         self.contents =
-            ResourceRegistry.builtIn.resources
+            resources.resources
             .filter { $0.isNamespaced && $0.verbs.contains(.deletecollection) && $0.isPrimary }
             .map(\.groupVersionResource)
             .filter { !late.contains($0) } + late

@@ -1,5 +1,5 @@
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
@@ -14,10 +14,12 @@ package struct ResourceQuotaController: Controller {
     /// Retry interval for counting objects that are not yet fully listed.
     private static let listingPeriod = Duration.milliseconds(100)
 
+    private let builtIn: [CountedKind]
     private let clock: any WallClock
 
     /// Makes the controller.
-    package init(clock: any WallClock) {
+    package init(resources: ResourceRegistry = .builtIn, clock: any WallClock) {
+        self.builtIn = CountedKind.builtIn(resources)
         self.clock = clock
     }
 
@@ -30,7 +32,7 @@ package struct ResourceQuotaController: Controller {
                 return isCounted ? [] : [ObjectKey(new.metadata)]
             },
             .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
-        ] + CountedKind.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
+        ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
     }
 
     private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [ObjectKey] {
@@ -42,7 +44,7 @@ package struct ResourceQuotaController: Controller {
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let quota = world.get(CoreV1.ResourceQuota.self, key) else { return Reconciliation() }
         var used = quota.spec.hard.mapValues { _ in Quantity.zero }
-        let kinds = CountedKind.all(world)
+        let kinds = self.builtIn + CountedKind.custom(world)
         for name in used.keys where quota.status.used[name] != nil {
             guard !kinds.contains(where: { QuotaUsage.concerns(name, $0.resource.groupResource) }) else { continue }
             // Of a kind that is not in sight here, admission's count is the best there is.
@@ -80,16 +82,18 @@ extension ResourceQuotaController {
         let resource: GroupVersionResource
 
         /// All that live in namespaces and can be watched, but events, of which there are as many as there are.
-        static let builtIn = ResourceRegistry.builtIn.resources.filter { definition in
-            definition.isNamespaced && definition.isPrimary && definition.kind != "Event"
-                && Set([.create, .delete, .list, .watch]).isSubset(of: definition.verbs)
-        }.map { CountedKind(resource: $0.groupVersionResource) }
+        static func builtIn(_ served: ResourceRegistry) -> [CountedKind] {
+            served.resources.filter { definition in
+                definition.isNamespaced && definition.isPrimary && definition.kind != "Event"
+                    && Set([.create, .delete, .list, .watch]).isSubset(of: definition.verbs)
+            }.map { CountedKind(resource: $0.groupVersionResource) }
+        }
 
-        /// All whose objects are in sight.
-        static func all(_ world: borrowing World) -> [CountedKind] {
+        /// The custom resources whose objects are in sight.
+        static func custom(_ world: borrowing World) -> [CountedKind] {
             let unlisted = world.unlisted
             let custom = world.customResources.filter { $0.isNamespaced && !unlisted.contains($0.resource) }
-            return Self.builtIn + custom.map { CountedKind(resource: $0.resource) }
+            return custom.map { CountedKind(resource: $0.resource) }
         }
 
         func objects(_ world: borrowing World, namespace: String) -> [Message] {

@@ -178,7 +178,7 @@ struct WriteExecutor: Sendable {
             version: object.schema.version ?? "",
             kind: object.schema.shortName
         )
-        guard let definition = ResourceRegistry.builtIn.resource(of: kind) else {
+        guard let definition = ResourceRegistry.known(kind) else {
             throw ClientError(.unknownResource, "no resource serves \(kind)")
         }
         let metadata: MetaV1.ObjectMeta = object[1]
