@@ -62,6 +62,7 @@ package final class Scheduler: Sendable {
         self.observePodsAndNodes()
         self.observeStorage()
         self.observeSelectors()
+        if configuration.settings.allocatesDevices { self.observeDevices() }
     }
 
     /// Runs until cancelled.
@@ -122,6 +123,17 @@ package final class Scheduler: Sendable {
         observe(StorageV1.VolumeAttachment.resource) { (cluster, change: Change<StorageV1.VolumeAttachment>) in
             if let old = change.old { cluster.volumes.set(old, exists: false) }
             if let new = change.new { cluster.volumes.set(new, exists: true) }
+        }
+    }
+
+    private func observeDevices() {
+        self.observe(ResourceV1beta1.ResourceClaim.resource) { $0.claimChanged($1.key, to: $1.new) }
+        self.observe(ResourceV1beta1.ResourceSlice.resource) {
+            (machine, change: Change<ResourceV1beta1.ResourceSlice>) in
+            machine.devicesChanged { $0.devices.inventory.replace(change.old, by: change.new) }
+        }
+        self.observe(ResourceV1beta1.DeviceClass.resource) { (machine, change: Change<ResourceV1beta1.DeviceClass>) in
+            machine.devicesChanged { $0.devices.classes[change.key.name] = change.new?.spec }
         }
     }
 
@@ -202,6 +214,8 @@ package final class Scheduler: Sendable {
         switch step {
         case .bind(let pod, let node): await self.bind(pod, to: node, extenders)
         case .bindVolumes(let pod, let writes): await self.write(writes, for: pod)
+        case .reserveClaims(let pod, let node, let reservations): await self.write(reservations, for: pod, on: node)
+        case .deallocate(let claim): await self.deallocate(claim)
         case .consultExtenders(let pod, let nodes):
             let answer: Result<ExtenderVerdict, ExtenderError>
             do { answer = .success(try await extenders.judge(nodes, for: pod)) } catch { answer = .failure(error) }
@@ -267,6 +281,30 @@ package final class Scheduler: Sendable {
             }
         } catch {
             self.update { $0.volumeWriteFailed(for: pod, error: "\(error)", now: $1) }
+        }
+    }
+
+    private func write(_ reservations: [ClaimReservation], for pod: ScheduledPod, on node: String) async {
+        var written: [ResourceV1beta1.ResourceClaim] = []
+        var failure: String?
+        do {
+            for reservation in reservations {
+                written.append(try await reservation.write(for: pod.pod, with: self.configuration.client))
+            }
+        } catch {
+            failure = "\(error)"
+        }
+        self.update { [written, failure] in
+            $0.didReserveClaims(reservations, for: pod, on: node, written: written, error: failure, now: $1)
+        }
+    }
+
+    private func deallocate(_ claim: ResourceV1beta1.ResourceClaim) async {
+        do {
+            try await self.configuration.client.updateStatus(claim)
+        } catch {
+            // The pod's next attempt sees the claim as it is then.
+            self.configuration.logger.debug("failed to deallocate ResourceClaim", metadata: [LogKey.error: "\(error)"])
         }
     }
 

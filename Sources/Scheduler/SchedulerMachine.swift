@@ -6,8 +6,8 @@ internal import Wire
 
 /// The scheduler without its I/O: changes of objects and results of writes go in, the next step comes out.
 ///
-/// A pod goes queued → (with the extenders) → assumed → (waiting for its volumes) → bound. An assumed pod counts on
-/// its node, and is forgotten if its binding fails.
+/// A pod goes queued → (with the extenders) → assumed → (waiting for its volumes, then its ResourceClaims) → bound.
+/// An assumed pod counts on its node, and is forgotten if its binding fails.
 struct SchedulerMachine: ~Copyable {
     /// The result of one poll of the machine.
     enum Step: Sendable {
@@ -15,6 +15,10 @@ struct SchedulerMachine: ~Copyable {
         case bind(ScheduledPod, node: String)
         /// Answered by the changes of claims and volumes, or by `volumeWriteFailed`.
         case bindVolumes(ScheduledPod, [ClaimPlan.Write])
+        /// Answered by `didReserveClaims`.
+        case reserveClaims(ScheduledPod, node: String, [ClaimReservation])
+        /// Answered by the claim's change.
+        case deallocate(ResourceV1beta1.ResourceClaim)
         /// Answered by `extendersAnswered`.
         case consultExtenders(ScheduledPod, nodes: [CoreV1.Node])
         /// Answered by `extendersVetted`.
@@ -43,6 +47,7 @@ struct SchedulerMachine: ~Copyable {
         self.settings = settings
         self.queue = SchedulingQueue(backoff: settings.backoff)
         self.random = SeededGenerator(seed: seed)
+        self.cluster.devices.isEnabled = settings.allocatesDevices
     }
 
     // MARK: Changes
@@ -63,6 +68,12 @@ struct SchedulerMachine: ~Copyable {
         guard let profile = self.profile(of: pod), !profile.obeysGates || pod.pod.spec.schedulingGates.isEmpty else {
             return
         }
+        // PreEnqueue: claims that are being made from templates are no reason for a failed attempt.
+        if pod.hasResourceClaims, self.settings.allocatesDevices,
+            pod.pod.spec.resourceClaims.contains(where: { ResourceClaims.reference($0, of: pod.pod) == .pending })
+        {
+            return
+        }
         // An assumed pod stays in flight there.
         self.queue.set(pod, now: now)
     }
@@ -74,6 +85,7 @@ struct SchedulerMachine: ~Copyable {
         if isNew {
             self.queue.remove(pod.key)
             self.preBindings.remove(pod.key)
+            self.unreserveClaims(of: pod.key)
         }
         if let former, former.traits != pod.traits || former.demand != pod.demand { self.wake(.podGone(former)) }
         if isNew || former?.traits != pod.traits { self.wake(.podPlaced(pod)) }
@@ -82,6 +94,7 @@ struct SchedulerMachine: ~Copyable {
     private mutating func remove(_ key: ObjectKey) {
         self.queue.remove(key)
         self.preBindings.remove(key)
+        self.unreserveClaims(of: key)
         if let former = self.cluster.removePod(key) { self.wake(.podGone(former)) }
     }
 
@@ -177,16 +190,22 @@ struct SchedulerMachine: ~Copyable {
         if !pod.claims.isEmpty, input.profile.filters.contains(.volumeBinding), let node = self.cluster.node(name) {
             plans = (try? PodClaims(pod, self.cluster.volumes).bindings(on: node).get()) ?? []
         }
+        if pod.hasResourceClaims, input.profile.filters.contains(.dynamicResources), let node = self.cluster.node(name)
+        {
+            let reservations = DynamicResourcesFilter.reservations(on: node, input)
+            self.cluster.devices.assume(reservations, for: pod.key)
+        }
         let nominated = self.cluster.hasNominations ? self.cluster.nomination(of: pod.key) : nil
         self.cluster.place(pod, on: name, isAssumed: true)
         if nominated ?? name != name { self.wake(.podGone(pod)) }
-        guard !plans.isEmpty else { return self.due.append(.bind(pod, node: name)) }
+        guard !plans.isEmpty else { return self.bind(pod, to: name) }
         let writes = plans.compactMap { $0.assume(on: name, in: &self.cluster.volumes) }
         self.preBindings.add(.init(pod: pod, node: name, plans: plans, deadline: now + input.profile.bindTimeout))
         self.due.append(.bindVolumes(pod, writes))
     }
 
     private mutating func reject(_ pod: ScheduledPod, _ diagnosis: SchedulingCycle.Diagnosis, now: Instant) {
+        if let claim = diagnosis.deallocation { self.due.append(.deallocate(claim)) }
         if case .candidates(let all) = diagnosis.preemption, let best = PreemptionCandidate.best(of: all) {
             let outdone = self.cluster.outdone(by: pod, on: best.node)
             self.cluster.nominate(pod, to: best.node)
@@ -240,7 +259,7 @@ struct SchedulerMachine: ~Copyable {
         for case .failed(let reason) in progress { return self.failPreBinding(entry, reason: reason, now: now) }
         guard !progress.contains(.pending) else { return }
         self.preBindings.remove(entry.pod.key)
-        self.due.append(.bind(entry.pod, node: entry.node))
+        self.bind(entry.pod, to: entry.node)
     }
 
     mutating func volumeWriteFailed(for pod: ScheduledPod, error: String, now: Instant) {
@@ -257,6 +276,54 @@ struct SchedulerMachine: ~Copyable {
         self.bindingFailed(of: entry.pod, message: message, now: now)
     }
 
+    // MARK: Resource claims
+
+    mutating func claimChanged(_ key: ObjectKey, to claim: ResourceV1beta1.ResourceClaim?) {
+        self.wake(self.cluster.devices.set(claim, key) ? .devices : .resourceClaim(key))
+    }
+
+    /// - Parameter change: sets ResourceSlices or DeviceClasses in the cluster.
+    mutating func devicesChanged(_ change: @Sendable (ClusterState) -> Void) {
+        change(self.cluster)
+        self.wake(.devices)
+    }
+
+    /// Binds an assumed pod whose volumes are ready, after its ResourceClaims have been reserved.
+    private mutating func bind(_ pod: ScheduledPod, to node: String) {
+        let reservations = self.cluster.devices.takeReservations(of: pod.key)
+        self.due.append(reservations.map { .reserveClaims(pod, node: node, $0) } ?? .bind(pod, node: node))
+    }
+
+    private mutating func unreserveClaims(of pod: ObjectKey) {
+        guard let reservations = self.cluster.devices.takeReservations(of: pod) else { return }
+        self.cluster.devices.finish(reservations, written: [])
+        self.wake(.devices)
+    }
+
+    /// - Parameters:
+    ///   - written: the claims that were written, as the server has them.
+    ///   - error: the reason why the others were not; nil if all were.
+    mutating func didReserveClaims(
+        _ reservations: [ClaimReservation],
+        for pod: ScheduledPod,
+        on node: String,
+        written: [ResourceV1beta1.ResourceClaim],
+        error: String?,
+        now: Instant
+    ) {
+        self.cluster.devices.finish(reservations, written: written)
+        if let error {
+            self.wake(.devices)
+            return self.bindingFailed(
+                of: pod,
+                message: "running PreBind plugin \"DynamicResources\": \(error)",
+                now: now
+            )
+        }
+        for reservation in reservations { self.wake(.resourceClaim(reservation.key)) }
+        if self.cluster.isAssumed(pod) { self.due.append(.bind(pod, node: node)) }
+    }
+
     // MARK: Results of writes
 
     /// Forgets an assumed pod, which is tried again after its back-off.
@@ -266,6 +333,7 @@ struct SchedulerMachine: ~Copyable {
         guard self.cluster.isAssumed(pod) else { return }
         guard let message else { return self.remove(pod.key) }
         self.cluster.removePod(pod.key)
+        self.unreserveClaims(of: pod.key)
         self.fail(pod, message: message, now: now)
         self.wake(.podGone(pod))
     }

@@ -17,11 +17,16 @@ struct SchedulingCycle {
         var plugins: Set<SchedulerPlugin> = []
         /// Nil if it was not tried.
         var preemption: Preemption.Outcome?
+        /// The verdict of DynamicResources' PostFilter; nil without its feature gate.
+        var claimVerdict: String?
+        /// A ResourceClaim as it is to be written, so that the next attempt can allocate it elsewhere.
+        var deallocation: ResourceV1beta1.ResourceClaim?
 
         /// The message of the FailedScheduling event.
         var message: String {
-            guard case .refused(let reason, _) = self.preemption else { return self.reasons }
-            return "\(self.reasons) preemption: \(reason)"
+            let verdict = self.claimVerdict.map { " \($0)" }
+            guard case .refused(let reason, _) = self.preemption else { return self.reasons + (verdict ?? "") }
+            return "\(self.reasons)\(verdict.map { $0 + "," } ?? "") preemption: \(reason)"
         }
     }
 
@@ -191,8 +196,18 @@ struct SchedulingCycle {
         }
         // Nobody knows what makes an extender change its mind.
         if verdict != nil { diagnosis.plugins = [] }
+        if self.cluster.devices.isEnabled { self.considerDeallocation(for: &diagnosis) }
         if self.input.profile.preempts { diagnosis.preemption = Preemption(self).run(on: resolvable, random: &random) }
         return diagnosis
+    }
+
+    private func considerDeallocation(for diagnosis: inout Diagnosis) {
+        guard let filter = self.filters.compactMap({ $0.filter as? DynamicResourcesFilter }).first else {
+            return diagnosis.claimVerdict = "no new claims to deallocate"
+        }
+        diagnosis.deallocation = filter.deallocation
+        diagnosis.claimVerdict =
+            diagnosis.deallocation == nil ? "still not schedulable" : "deallocation of ResourceClaim completed"
     }
 }
 

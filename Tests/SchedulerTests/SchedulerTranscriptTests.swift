@@ -73,6 +73,7 @@ private struct SchedulerDriver: ~Copyable {
                 lines += text.split(separator: "\n").map(String.init)
                 if withdrawsNomination { self.update(pod.pod) { $0.status.nominatedNodeName = "" } }
             case .reportError(let pod, let message): lines.append("\(pod.key.name): error: \(message)")
+            case .reserveClaims, .deallocate: lines.append("a step that no transcript has the feature gate for")
             case .bind(let pod, _), .bindVolumes(let pod, _), .consultExtenders(let pod, _), .vetPreemption(let pod, _),
                 .preempt(let pod, _, _, _):
                 lines += Self.lines(of: step, for: pod.key.name)

@@ -30,6 +30,7 @@ final class ClusterState {
     private(set) var index = ClusterIndex()
     var budgets: [ObjectKey: PolicyV1.PodDisruptionBudget] = [:]
     var volumes = VolumeState()
+    var devices = DeviceState()
     var selectors = WorkloadSelectors()
     /// The place in `order` at which the next search begins, so that all nodes get their turn.
     var searchStart = 0

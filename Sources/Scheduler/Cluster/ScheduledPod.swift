@@ -29,6 +29,7 @@ final class ScheduledPod: Sendable {
     let traits: PodTraits
     let demand: PodDemand
     let claims: [Claim]
+    let hasResourceClaims: Bool
 
     init(_ pod: CoreV1.Pod) {
         let (metadata, spec) = (pod.metadata, pod.spec)
@@ -45,6 +46,7 @@ final class ScheduledPod: Sendable {
             terms: AffinityTerm.all(of: spec.affinity, namespace: key.namespace)
         )
         self.demand = PodDemand(pod)
+        self.hasResourceClaims = !spec.resourceClaims.isEmpty
         self.claims = spec.volumes.compactMap { volume in
             let source = volume.volumeSource
             let name = source.ephemeral.map { _ in "\(key.name)-\(volume.name)" }

@@ -2,6 +2,8 @@ internal import KubernetesAPI
 
 /// A KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1).
 package struct SchedulerSettings: Sendable {
+    /// True if the feature gate DynamicResourceAllocation is on.
+    package var allocatesDevices = false
     /// `clientConnection.kubeconfig`; empty if it names none.
     package private(set) var kubeconfig = ""
     /// `leaderElection.leaderElect`.

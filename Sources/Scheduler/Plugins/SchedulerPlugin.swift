@@ -14,6 +14,7 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
     case volumeZone = "VolumeZone"
     case podTopologySpread = "PodTopologySpread"
     case interPodAffinity = "InterPodAffinity"
+    case dynamicResources = "DynamicResources"
     case defaultPreemption = "DefaultPreemption"
     case balancedAllocation = "NodeResourcesBalancedAllocation"
     case imageLocality = "ImageLocality"
@@ -33,6 +34,7 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
         case .volumeZone: VolumeZoneFilter.self
         case .podTopologySpread: TopologySpreadFilter.self
         case .interPodAffinity: PodAffinityFilter.self
+        case .dynamicResources: DynamicResourcesFilter.self
         case .schedulingGates, .prioritySort, .nodeName, .defaultPreemption, .balancedAllocation, .imageLocality,
             .defaultBinder:
             nil
@@ -50,7 +52,7 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
         case .balancedAllocation: (BalancedAllocationScore.self, 1)
         case .imageLocality: (ImageLocalityScore.self, 1)
         case .schedulingGates, .prioritySort, .nodeUnschedulable, .nodeName, .nodePorts, .volumeRestrictions,
-            .nodeVolumeLimits, .volumeBinding, .volumeZone, .defaultPreemption, .defaultBinder:
+            .nodeVolumeLimits, .volumeBinding, .volumeZone, .dynamicResources, .defaultPreemption, .defaultBinder:
             nil
         }
     }

@@ -14,6 +14,10 @@ enum ClusterEvent {
     case podPlaced(ScheduledPod)
     /// A claim, a volume or another storage object has changed.
     case storage
+    /// Devices are new or free again, or a DeviceClass has changed.
+    case devices
+    /// A ResourceClaim has changed.
+    case resourceClaim(ObjectKey)
 
     /// True if the plugin may now decide otherwise about some pod.
     func concerns(_ plugin: SchedulerPlugin) -> Bool {
@@ -22,6 +26,7 @@ enum ClusterEvent {
         case (.storage, .volumeRestrictions), (.storage, .nodeVolumeLimits): true
         case (.storage, .volumeBinding), (.storage, .volumeZone): true
         case (.storage, _): false
+        case (.devices, _), (.resourceClaim, _): plugin == .dynamicResources
         case (_, .podTopologySpread), (_, .interPodAffinity), (.podGone, .nodeResourcesFit): true
         case (.podGone(let gone), .nodePorts): !gone.demand.hostPorts.isEmpty
         case (.podGone(let gone), .nodeVolumeLimits): !gone.claims.isEmpty
@@ -50,6 +55,8 @@ enum ClusterEvent {
         case (.node(let node), .nodeAffinity): return NodeSelection(pod.pod.spec)?.selects(node) != false
         case (.node(let node), .taintToleration): return node.untoleratedTaint(pod.pod.spec.tolerations) == nil
         case (.node(let node), .nodeUnschedulable): return !node.isUnschedulable
+        case (.resourceClaim(let claim), _):
+            return claim.namespace == pod.key.namespace && ResourceClaims.names(of: pod.pod).contains(claim.name)
         default: return true
         }
     }

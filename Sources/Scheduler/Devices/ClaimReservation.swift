@@ -1,0 +1,57 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The change that PreBind makes to a ResourceClaim: its allocation, if it has none, and the pod in `reservedFor`.
+struct ClaimReservation: Sendable {
+    /// A change of the claim that has made the decision void.
+    struct Outdated: Error, CustomStringConvertible {
+        var description: String
+    }
+
+    private static let attemptsMax = 10
+
+    /// As it was when the pod's node was chosen.
+    let claim: ResourceV1beta1.ResourceClaim
+    let allocation: ResourceV1beta1.AllocationResult
+
+    var key: ObjectKey { ObjectKey(self.claim.metadata) }
+    /// True if the allocation is yet to be written.
+    var isNew: Bool { self.claim.status.allocation == nil }
+
+    /// Writes it, over later versions of the claim too: all pods that share a claim write to it.
+    /// - Returns: the claim as the server has it then.
+    func write(for pod: CoreV1.Pod, with client: KubernetesClient) async throws -> ResourceV1beta1.ResourceClaim {
+        var claim = self.claim
+        for _ in 1..<Self.attemptsMax {
+            do {
+                return try await self.write(over: claim, for: pod, with: client)
+            } catch let error as StatusError where error.isConflict {
+                claim = try await client.get(type(of: claim), namespace: self.key.namespace, name: self.key.name)
+            }
+        }
+        return try await self.write(over: claim, for: pod, with: client)
+    }
+
+    private func write(
+        over current: ResourceV1beta1.ResourceClaim,
+        for pod: CoreV1.Pod,
+        with client: KubernetesClient
+    ) async throws -> ResourceV1beta1.ResourceClaim {
+        guard current.metadata.uid == self.claim.metadata.uid, current.metadata.deletionTimestamp == nil else {
+            throw Outdated(description: "claim \(self.key) got deleted in the meantime")
+        }
+        guard current.status.allocation == self.claim.status.allocation else {
+            let change = current.status.allocation == nil ? "deallocated" : "allocated elsewhere"
+            throw Outdated(description: "claim \(self.key) got \(change) in the meantime")
+        }
+        var claim = current
+        if self.isNew, !claim.metadata.finalizers.contains(ResourceClaims.finalizer) {
+            claim.metadata.finalizers.append(ResourceClaims.finalizer)
+            claim = try await client.update(claim)
+        }
+        claim.status.allocation = self.allocation
+        if !claim.isReserved(for: pod) { claim.status.reservedFor.append(ResourceClaims.consumer(pod)) }
+        return try await client.updateStatus(claim)
+    }
+}

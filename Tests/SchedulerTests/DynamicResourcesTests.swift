@@ -1,0 +1,232 @@
+import Core
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Wire
+
+@testable import Scheduler
+
+/// The allocation of devices to ResourceClaims, on the nodes n1 and n2 (in rack 2).
+final class DynamicResourcesTests {
+    private typealias Claim = ResourceV1beta1.ResourceClaim
+
+    private var machine: SchedulerMachine
+    private var now = Instant(nanosecondsSinceEpoch: 0)
+    private var version = 0
+
+    init() throws {
+        var settings = SchedulerSettings()
+        settings.allocatesDevices = true
+        self.machine = SchedulerMachine(settings, seed: 1)
+        for number in 1...2 {
+            let node: CoreV1.Node = try Self.parse(
+                "{metadata: {name: n\(number), labels: {rack: '\(number)'}}, status: {allocatable: {pods: '9'}}}"
+            )
+            self.machine.nodeChanged(from: nil, to: node, now: self.now)
+        }
+        let gpu: ResourceV1beta1.DeviceClassSpec = try Self.parse(
+            "{selectors: [{cel: {expression: device.driver == 'd.io'}}], config: [{opaque: {driver: d.io}}]}"
+        )
+        self.machine.devicesChanged { $0.devices.classes["gpu"] = gpu }
+    }
+
+    private static func parse<Object: TypedMessage>(_ yaml: String) throws -> Object {
+        var object = try Object(json: YAMLReader.value(Array(yaml.utf8)).encoded)
+        Defaults.apply(to: &object)
+        return object
+    }
+
+    /// A slice with the devices d0, d1, … on these NUMA nodes.
+    private func publish(
+        _ numa: [Int],
+        as name: String = "s",
+        at place: String = "nodeName: n2",
+        pool: String = "{name: p, resourceSliceCount: 1}",
+        driver: String = "d.io"
+    ) throws {
+        let devices = numa.enumerated().map { "{name: d\($0), basic: {attributes: {numa: {int: \($1)}}}}" }
+        let spec = "{driver: \(driver), pool: \(pool), \(place), devices: [\(devices.joined(separator: ", "))]}"
+        let slice: ResourceV1beta1.ResourceSlice = try Self.parse("{metadata: {name: \(name)}, spec: \(spec)}")
+        self.machine.devicesChanged { $0.devices.inventory.replace(nil, by: slice) }
+    }
+
+    private func set(_ claim: Claim) {
+        var claim = claim
+        self.version += 1
+        claim.metadata.resourceVersion = "\(self.version)"
+        self.machine.claimChanged(ObjectKey(claim.metadata), to: claim)
+    }
+
+    /// Makes a claim, and a pod of the same name that uses it.
+    /// - Parameter requests: the fields of r0, r1, … beside name and class.
+    @discardableResult
+    private func ask(_ name: String, _ requests: [String] = [""], more: String = "") throws -> Claim {
+        let list = requests.enumerated().map { "{name: r\($0), deviceClassName: gpu, \($1)}" }.joined(separator: ", ")
+        let claim: Claim = try Self.parse(
+            "{metadata: {namespace: ns, name: \(name), uid: u}, spec: {devices: {requests: [\(list)], \(more)}}}"
+        )
+        self.set(claim)
+        try self.addPod(name, claim: "resourceClaimName: \(name)")
+        return claim
+    }
+
+    private func addPod(_ name: String, claim: String, more: String = "") throws {
+        let spec = "{containers: [{name: c}], resourceClaims: [{name: c, \(claim)}], \(more)}"
+        let pod: CoreV1.Pod = try Self.parse("{metadata: {namespace: ns, name: \(name), uid: \(name)}, spec: \(spec)}")
+        self.machine.podChanged(from: nil, to: ScheduledPod(pod), isGone: false, now: self.now)
+    }
+
+    /// The next step, once back-offs are over.
+    private func step() -> SchedulerMachine.Step {
+        self.now = self.now + .seconds(11)
+        return self.machine.step(now: self.now)
+    }
+
+    private static func text(_ step: SchedulerMachine.Step) -> String {
+        switch step {
+        case .reserveClaims(_, let node, let reservations):
+            let results = reservations.flatMap(\.allocation.devices.results)
+            return "\(node): " + results.map { "\($0.request)=\($0.pool)/\($0.device)" }.joined(separator: " ")
+        case .report(_, let message, _), .reportError(_, let message):
+            return String(message.split(separator: ", preemption: ")[0]).replacing(
+                "0/2 nodes are available: ",
+                with: ""
+            )
+        case .bind(let pod, let node): return "bind \(pod.key.name) to \(node)"
+        case .deallocate(let claim): return "deallocate \(claim.metadata.name): \(claim.status.allocation == nil)"
+        default: return "nothing"
+        }
+    }
+
+    private func next() -> String { Self.text(self.step()) }
+
+    /// Answers a step as the API server would; no watch tells of it.
+    @discardableResult
+    private func finish(_ step: SchedulerMachine.Step, error: String? = nil) -> [Claim] {
+        guard case .reserveClaims(let pod, let node, let reservations) = step else { return [] }
+        self.version += 1
+        let written = (error == nil ? reservations : []).map { reservation in
+            var claim = reservation.claim
+            claim.metadata.resourceVersion = "\(self.version)"
+            claim.status.allocation = reservation.allocation
+            claim.status.reservedFor.append(ResourceClaims.consumer(pod.pod))
+            return claim
+        }
+        self.machine.didReserveClaims(reservations, for: pod, on: node, written: written, error: error, now: self.now)
+        return written
+    }
+
+    private static let shortage = "2 cannot allocate all claims. still not schedulable"
+
+    @Test func aDeviceIsGivenOnceUntilItIsFreeAgain() throws {
+        try self.publish([0, 0], as: "other", at: "nodeName: n1", driver: "e.io")
+        var stale = try self.ask("a", more: "config: [{opaque: {driver: d.io}}]")
+        #expect(self.next() == Self.shortage)
+        try self.publish([0])
+        let step = self.step()
+        #expect(Self.text(step) == "n2: r0=p/d0")
+        try self.ask("b")
+        #expect(self.next() == Self.shortage, "the allocation is not yet written")
+        var claim = try #require(self.finish(step).first)
+        #expect(self.next() == "bind a to n2")
+        #expect(claim.status.allocation?.devices.config.map(\.source) == ["FromClass", "FromClaim"])
+        #expect(claim.status.allocation?.nodeSelector?.nodeSelectorTerms.first?.matchFields.first?.values == ["n2"])
+
+        stale.metadata.resourceVersion = "1"
+        self.machine.claimChanged(ObjectKey(stale.metadata), to: stale)
+        #expect(self.next() == "nothing", "the watch is behind the write")
+        claim.status = ResourceV1beta1.ResourceClaimStatus()
+        self.set(claim)
+        #expect(self.next() == "n2: r0=p/d0")
+    }
+
+    @Test func aFailedWriteGivesTheDevicesBack() throws {
+        try self.publish([0])
+        try self.ask("a")
+        self.finish(self.step(), error: "refused")
+        #expect(self.next() == "running PreBind plugin \"DynamicResources\": refused")
+        #expect(self.next() == "n2: r0=p/d0")
+    }
+
+    @Test func podsThatShareAClaimFollowItsAllocation() throws {
+        try self.publish([0], at: "nodeSelector: {nodeSelectorTerms: [{matchExpressions: [\(Self.rack)]}]}")
+        try self.ask("a")
+        let step = self.step()
+        try self.addPod("b", claim: "resourceClaimName: a")
+        #expect(self.next() == "resource claim ns/a is in the process of being allocated. no new claims to deallocate")
+        let claim = try #require(self.finish(step).first)
+        #expect(claim.status.allocation?.nodeSelector?.nodeSelectorTerms.first?.matchExpressions.first?.key == "rack")
+        #expect([self.next(), self.next()] == ["bind a to n2", "n2: r0=p/d0"])
+    }
+
+    private static let rack = "{key: rack, operator: In, values: ['2']}"
+
+    @Test func anUnusedClaimOnTheWrongNodeIsDeallocated() throws {
+        try self.publish([0])
+        try self.ask("a")
+        var claim = try #require(self.finish(self.step()).first)
+        #expect(self.next() == "bind a to n2")
+        try self.addPod("b", claim: "resourceClaimName: a", more: "nodeSelector: {rack: '1'}")
+        #expect(self.next().hasSuffix("1 resourceclaim not available on the node. still not schedulable"))
+        claim.status.reservedFor = []
+        self.set(claim)
+        #expect(self.next() == "deallocate a: true")
+        #expect(self.next().hasSuffix("deallocation of ResourceClaim completed"))
+    }
+
+    private static func numa(_ test: String) -> String {
+        "selectors: [{cel: {expression: \"device.attributes['d.io'].\(test)\"}}]"
+    }
+
+    @Test(arguments: [
+        (["count: 2"], "constraints: [{matchAttribute: d.io/numa}]", "n2: r0=p/d1 r0=p/d3"),
+        (["", Self.numa("numa == 0")], "", "n2: r0=p/d1 r1=p/d0"),
+        (
+            ["", "", ""], "constraints: [{requests: [r0, r2], matchAttribute: d.io/numa}]",
+            "n2: r0=p/d1 r1=p/d0 r2=p/d3"
+        ),
+        (["", "allocationMode: All, \(Self.numa("numa < 2"))"], "", "n2: r0=p/d2 r1=p/d0 r1=p/d1 r1=p/d3"),
+        (["count: 3"], "constraints: [{matchAttribute: d.io/numa}]", Self.shortage),
+        ([""], "constraints: [{matchAttribute: e.io/numa}]", Self.shortage),
+        (["count: 5"], "", Self.shortage),
+        (["count: 33"], "", "2 claim ns/a: number of requested devices 33 exceeds the claim limit of 32."),
+        (
+            [Self.numa("other")], "",
+            "1 cannot allocate all claims, 1 claim ns/a: selector #0: CEL runtime error: no such key"
+        ),
+    ])
+    func requestsAreMetTogether(requests: [String], more: String, expected: String) throws {
+        try self.publish([0, 1, 2, 1])
+        try self.ask("a", requests, more: more)
+        let text = self.next()
+        #expect(text.hasPrefix(expected), "\(text)")
+    }
+
+    @Test func onlyThePoolsNewestGenerationCountsAndAllNeedsAllOfIt() throws {
+        try self.publish([0, 0], as: "old")
+        try self.publish([0], as: "new", pool: "{name: p, generation: 1, resourceSliceCount: 2}")
+        try self.ask("a", ["count: 2"])
+        #expect(self.next() == Self.shortage)
+        try self.ask("b", ["allocationMode: All"])
+        #expect(self.next().contains("asks for all devices, but resource pool d.io/p is currently being updated"))
+        try self.publish([0], as: "twin", pool: "{name: p, generation: 1, resourceSliceCount: 2}")
+        #expect(self.next().contains("pool p is invalid: duplicate device name d0"))
+    }
+
+    @Test func aHopelessSearchEnds() throws {
+        try self.publish(Array(repeating: 0, count: 31) + Array(repeating: 1, count: 31))
+        try self.ask("a", ["count: 32"], more: "constraints: [{matchAttribute: d.io/numa}]")
+        #expect(self.next().contains("gave up after too many combinations of devices"))
+    }
+
+    @Test func aPodWaitsForItsClaim() throws {
+        try self.addPod("a", claim: "resourceClaimTemplateName: t")
+        #expect(self.next() == "nothing")
+        try self.addPod("b", claim: "resourceClaimName: c")
+        #expect(self.next() == "could not find ResourceClaim \"ns/c\". no new claims to deallocate")
+        self.set(try Self.parse("{metadata: {namespace: ns, name: c}, spec: {devices: {requests: [\(Self.unknown)]}}}"))
+        #expect(self.next().hasPrefix("request r: device class tpu does not exist."))
+    }
+
+    private static let unknown = "{name: r, deviceClassName: tpu}"
+}
