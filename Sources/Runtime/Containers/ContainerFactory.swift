@@ -115,6 +115,8 @@ struct ContainerFactory: Sendable {
             processNamespace: try await self.processNamespace(record, sandbox)
         ).build()
         let streams = try await BlockingWork.run {
+            var specification = specification
+            for edits in try CDIEdits.resolve(for: record.config) { try edits.apply(to: &specification) }
             try JSONFile.write(specification, to: bundle + "/config.json", durable: false)
             return try ContainerIO(context: self.context).makeStreams(record)
         }

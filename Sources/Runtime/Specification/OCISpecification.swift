@@ -10,6 +10,15 @@ struct OCISpecification: Codable, Sendable {
     var mounts: [Mount]
     var annotations: [String: String]
     var linux: Linux
+    /// By the point of the container's life at which they run.
+    var hooks: [String: [Hook]]?
+
+    struct Hook: Codable, Sendable {
+        var path: String
+        var args: [String]?
+        var env: [String]?
+        var timeout: Int?
+    }
 
     struct Process: Codable, Sendable {
         var terminal: Bool
