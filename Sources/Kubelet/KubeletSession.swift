@@ -83,6 +83,7 @@ final class KubeletSession: Sendable {
             context: self.context,
             cluster: pods,
             resources: try ResourceManager(configuration, logger: logger),
+            claims: try ClaimManager.make(self.context, client: client),
             csi: CSIMounter(
                 drivers: CSIDrivers(root: configuration.rootDirectory, clock: clock, logger: logger) {
                     [client] name, info in
@@ -211,7 +212,8 @@ final class KubeletSession: Sendable {
         group.addPart("device manager") { try await resources.devices.run() }
         let registry = PluginRegistry(
             directory: "\(self.context.configuration.rootDirectory)/plugins_registry",
-            handlers: [resources.devices.handler] + [self.tools.csi?.drivers.handler].compactMap(\.self),
+            handlers: [resources.devices.handler, self.tools.csi?.drivers.handler, self.tools.claims?.drivers.handler]
+                .compactMap(\.self),
             clock: self.context.clock,
             logger: self.context.logger
         )
@@ -269,6 +271,17 @@ final class KubeletSession: Sendable {
         }
         if let credentials = cluster.credentials {
             group.addPart("certificate manager") { await credentials.run() }
+        }
+        if let drivers = self.tools.claims?.drivers {
+            group.addPart("ResourceSlice cleaner") {
+                await drivers.run { driver in
+                    let fields = "spec.nodeName=\(name)" + (driver.isEmpty ? "" : ",spec.driver=\(driver)")
+                    let (slices, selection) = (
+                        ResourceV1beta1.ResourceSlice.resource, ListOptions(fieldSelector: fields)
+                    )
+                    try await cluster.client.deleteCollection(slices, namespace: nil, selection: selection)
+                }
+            }
         }
         group.addPart("event recorder") { await cluster.recorder.run() }
         group.addPart("reference watcher") {

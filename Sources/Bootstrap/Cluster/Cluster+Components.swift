@@ -2,6 +2,7 @@ internal import Controllers
 internal import Core
 internal import Identity
 internal import Kubelet
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Scheduler
@@ -77,6 +78,7 @@ extension Cluster {
             logger: logger
         )
         configuration.clusterCIDR = self.options.podRange.description
+        configuration.features = self.options.features
         configuration.signingAuthority = self.identity.authority
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
         if self.options.endpoint != nil {
@@ -100,6 +102,7 @@ extension Cluster {
             logger: self.logger.of("scheduler")
         )
         configuration.settings = try SchedulerSettings(self.options)
+        configuration.settings.allocatesDevices = self.options.features.has(.dynamicResourceAllocation)
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
     }

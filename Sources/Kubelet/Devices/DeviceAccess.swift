@@ -35,7 +35,11 @@ struct DeviceAccess: Equatable, Sendable {
             )
         }
         self.annotations.merge(response.annotations) { first, _ in first }
-        for device in response.cdiDevices where !self.names.contains(device.name) { self.names.append(device.name) }
+        self.add(names: response.cdiDevices.map(\.name))
+    }
+
+    mutating func add(names: [String]) {
+        for name in names where !self.names.contains(name) { self.names.append(name) }
     }
 
     static func == (left: DeviceAccess, right: DeviceAccess) -> Bool {

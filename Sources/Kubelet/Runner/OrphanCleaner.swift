@@ -75,6 +75,21 @@ struct OrphanCleaner: Sendable {
             }
         }
         await self.cleanLogs { !running.contains($0) && !self.pods.knows(uid: $0) }
+        await self.releaseClaims { !running.contains($0) && !self.pods.knows(uid: $0) }
+    }
+
+    /// Also those of pods that are over: their drivers may have been away at the time.
+    private func releaseClaims(_ isOrphan: (String) -> Bool) async {
+        guard let claims = self.tools.claims else { return }
+        let ended = Set(self.pods.pods.filter(\.status.isOver).map(\.metadata.uid))
+        do {
+            try await claims.release { isOrphan($0) || ended.contains($0) }
+        } catch {
+            self.tools.context.logger.warning(
+                "failed to unprepare ResourceClaims",
+                metadata: [LogKey.error: "\(error)"]
+            )
+        }
     }
 
     /// Removes the logs of the pods with these uids.

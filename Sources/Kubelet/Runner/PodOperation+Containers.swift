@@ -80,6 +80,7 @@ extension PodOperation {
             builder.devices = try await resources.devices.prepare(container, of: self.pod)
             builder.cpus = resources.cpus?.cpus(for: container.name, of: self.pod.metadata.uid)
         }
+        builder.devices.add(names: try await self.tools.claims?.cdiDevices(of: container, in: self.pod) ?? [])
         let config = builder.build()
         do throws(CRIError) {
             return try await self.cri.createContainer(

@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Synchronization
+internal import Wire
 
 /// Volumes, and what they are made of.
 extension PodOperation {
@@ -105,6 +106,7 @@ extension PodOperation {
             self.shared.volumePlaces.withLock { $0 = [:] }
             // Nothing of the pod runs any more.
             await self.tools.cgroups?.remove(self.pod)
+            try await self.tools.claims?.release { $0 == self.pod.metadata.uid }
             return .success(())
         } catch {
             return .failure(OperationError("\(error)"))

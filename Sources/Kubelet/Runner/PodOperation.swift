@@ -86,6 +86,7 @@ struct PodOperation: Sendable {
             let logs = self.paths.logs
             try await FileThreads.run { try Files.makeDirectories(logs) }
             try await self.makeGroup()
+            try await self.prepareClaims()
             let config = try await self.sandboxBuilder().build(attempt: attempt)
             let handler = try await self.runtimeHandler()
             if self.pod.spec.hostUsers == false { try await self.checkUsers(of: handler) }
@@ -102,6 +103,20 @@ struct PodOperation: Sendable {
         } catch {
             let message = "unable to ensure pod container exists: \(error)"
             self.tools.cluster.record(.warning("FailedCreatePodContainer", message), about: self.pod)
+            throw error
+        }
+    }
+
+    private func prepareClaims() async throws {
+        guard !self.pod.spec.resourceClaims.isEmpty else { return }
+        do {
+            guard let claims = self.tools.claims else {
+                throw OperationError("the kubelet's feature gate DynamicResourceAllocation is off")
+            }
+            try await claims.prepare(self.pod)
+        } catch {
+            let message = "Failed to prepare dynamic resources: \(error)"
+            self.tools.cluster.record(.warning("FailedPrepareDynamicResources", message), about: self.pod)
             throw error
         }
     }

@@ -7,6 +7,8 @@ struct PodTools: Sendable {
     let cluster: any PodCluster
     /// The device and CPU managers.
     var resources: ResourceManager?
+    /// Nil without the feature gate DynamicResourceAllocation.
+    var claims: ClaimManager?
     var csi: CSIMounter?
     /// Nil where the runtime makes pods' cgroups.
     var cgroups: PodCgroups?

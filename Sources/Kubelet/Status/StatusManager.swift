@@ -71,10 +71,11 @@ struct StatusManager: Sendable {
         return self.isDeletionDue ? .delete : .wait
     }
 
-    /// Merges the status, keeping the fields of other writers: their conditions and `nominatedNodeName`.
+    /// Merges the status, keeping the fields of other writers: their conditions, claims and `nominatedNodeName`.
     static func merge(_ status: CoreV1.PodStatus, over current: CoreV1.PodStatus) -> CoreV1.PodStatus {
         var merged = status
         merged.nominatedNodeName = current.nominatedNodeName
+        merged.resourceClaimStatuses = current.resourceClaimStatuses
         let others = current.conditions.filter { !PodConditions.isOwn($0.type) }
         // Whoever disrupts a pod says so, the kubelet as well as others; the first word stands.
         let disruption = status.conditions.filter { condition in

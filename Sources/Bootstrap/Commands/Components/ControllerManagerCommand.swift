@@ -18,6 +18,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     @OptionGroup var nodeFlags: NodeLifecycleFlags
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
+    @OptionGroup var features: FeatureGateFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
@@ -33,6 +34,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         if self.useServiceAccountCredentials {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
+        configuration.features = try self.features.gates()
         configuration.clusterCIDR = self.clusterCidr
         try self.nodeFlags.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {

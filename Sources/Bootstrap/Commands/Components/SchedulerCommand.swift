@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Scheduler
 
@@ -12,6 +13,7 @@ struct SchedulerCommand: AsyncParsableCommand {
     var kubeconfig = ""
     @Option(help: "KubeSchedulerConfiguration file, with profiles and extenders.") var config = ""
     @Option(help: "Leader election among several schedulers: true or false.") var leaderElect: Bool?
+    @OptionGroup var features: FeatureGateFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
@@ -31,6 +33,7 @@ struct SchedulerCommand: AsyncParsableCommand {
             logger: logger
         )
         configuration.settings = settings
+        configuration.settings.allocatesDevices = try self.features.gates().has(.dynamicResourceAllocation)
         if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
         try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
             try await Scheduler(configuration).run()

@@ -1,0 +1,121 @@
+import Core
+import KubernetesAPI
+import KubernetesClient
+import Linux
+import Logging
+import RPC
+import Synchronization
+import Testing
+import Transport
+import Wire
+
+@testable import Kubelet
+
+/// The DRA manager, with a driver behind a real socket. The pods a and b share the claim `shared`; c has `next`, which
+/// was given the same device.
+final class ClaimManagerTests: Sendable {
+    private let directory = "/tmp/martlet-claims-\(UInt64.random(in: 0...UInt64.max))"
+    private let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+    private let calls = Mutex<[String]>([])
+    private let failure = Mutex("")
+
+    deinit { try? Files.removeTree(self.directory) }
+
+    private static func pod(_ name: String, claim: String = "shared", request: String = "") -> CoreV1.Pod {
+        CoreV1.Pod {
+            ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("ns", name, name)
+            $0.spec.resourceClaims = [CoreV1.PodResourceClaim { ($0.name, $0.resourceClaimName) = ("gpu", claim) }]
+            let use = CoreV1.ResourceClaim { ($0.name, $0.request) = ("gpu", request) }
+            $0.spec.containers = [CoreV1.Container { $0.resources.claims = [use] }]
+        }
+    }
+
+    /// A manager as after a start of the kubelet.
+    private func manager(withDriver: Bool = true) async throws -> ClaimManager {
+        let drivers = DRADrivers(clock: SystemWallClock(), logger: self.logger)
+        let info = PluginRegistration.PluginInfo { ($0.name, $0.supportedVersions) = ("d.io", ["v1beta1.DRAPlugin"]) }
+        if withDriver { try await drivers.handler.add(info, "\(self.directory)/driver.sock") }
+        return try ClaimManager(directory: "\(self.directory)/claims", drivers: drivers) { key in
+            ResourceV1beta1.ResourceClaim {
+                ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("ns", key.name, key.name)
+                $0.status.reservedFor = ["a", "b", "c"].map { ResourceClaims.consumer(Self.pod($0)) }
+                let result = ResourceV1beta1.DeviceRequestAllocationResult { ($0.driver, $0.device) = ("d.io", "d0") }
+                $0.status.allocation = ResourceV1beta1.AllocationResult { $0.devices.results = [result] }
+            }
+        }
+    }
+
+    private func withDriver(_ body: () async throws -> Void) async throws {
+        try Files.makeDirectories(self.directory)
+        let router = GRPCRouter()
+        router.register(DRAPluginAPI.DRAPluginService.nodePrepareResources) { request, _ in
+            let uid = request.claims[0].uid
+            self.calls.withLock { $0.append("prepare \(uid)") }
+            let answer = DRAPluginAPI.NodePrepareResourceResponse {
+                $0.error = self.failure.withLock { $0 }
+                $0.devices = ["x", "y"].map { name in
+                    DRAPluginAPI.Device { ($0.requestNames, $0.cdiDeviceIds) = ([name], ["d.io/gpu=\(name)"]) }
+                }
+            }
+            return DRAPluginAPI.NodePrepareResourcesResponse { $0.claims = [uid: answer] }
+        }
+        router.register(DRAPluginAPI.DRAPluginService.nodeUnprepareResources) { request, _ in
+            let uid = request.claims[0].uid
+            self.calls.withLock { $0.append("unprepare \(uid)") }
+            let answer = DRAPluginAPI.NodeUnprepareResourceResponse { $0.error = self.failure.withLock { $0 } }
+            return DRAPluginAPI.NodeUnprepareResourcesResponse { $0.claims = [uid: answer] }
+        }
+        let server = try HTTPServer(
+            addresses: [.unix(path: "\(self.directory)/driver.sock")],
+            logger: self.logger,
+            handler: router
+        )
+        try await server.bind()
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await server.run() }
+            try await body()
+            group.cancelAll()
+        }
+    }
+
+    private func error(_ body: () async throws -> Void) async -> String {
+        do { try await body() } catch { return "\(error)" }
+        return ""
+    }
+
+    @Test func aSharedClaimIsPreparedOnceAndUnpreparedAfterItsLastPod() async throws {
+        try await self.withDriver {
+            let manager = try await self.manager()
+            let (a, b) = (Self.pod("a"), Self.pod("b", request: "y"))
+            async let first = manager.cdiDevices(of: a.spec.containers[0], in: a)
+            async let second = manager.cdiDevices(of: b.spec.containers[0], in: b)
+            #expect(try await [first, second] == [["d.io/gpu=x", "d.io/gpu=y"], ["d.io/gpu=y"]])
+            try await manager.release { $0 == "a" }
+            #expect(self.calls.withLock { $0 } == ["prepare shared"])
+
+            let restarted = try await self.manager()
+            let next = Self.pod("c", claim: "next")
+            #expect(await self.error { try await restarted.prepare(next) }.contains("still prepared"))
+            try await restarted.release { $0 == "b" }
+            try await restarted.prepare(next)
+            #expect(self.calls.withLock { $0 } == ["prepare shared", "unprepare shared", "prepare next"])
+            #expect(try Files.names(in: "\(self.directory)/claims") == ["next"])
+        }
+    }
+
+    @Test func aClaimThatFailedIsUnpreparedAllTheSame() async throws {
+        try await self.withDriver {
+            let absent = try await self.manager(withDriver: false)
+            #expect(await self.error { try await absent.prepare(Self.pod("z")) }.contains("is not allowed to use"))
+            #expect(await self.error { try await absent.prepare(Self.pod("a")) }.contains("d.io not found in the list"))
+            let manager = try await self.manager()
+            self.failure.withLock { $0 = "on fire" }
+            let failure = await self.error { try await manager.prepare(Self.pod("a")) }
+            #expect(failure == "NodePrepareResources failed for claim ns/shared: on fire")
+            #expect(await self.error { try await manager.release { _ in true } }.hasSuffix("on fire"))
+            self.failure.withLock { $0 = "" }
+            for _ in 1...2 { try await manager.release { _ in true } }
+            #expect(self.calls.withLock { $0 } == ["prepare shared", "unprepare shared", "unprepare shared"])
+        }
+    }
+}
