@@ -185,8 +185,8 @@ struct  Martlet__Cloud__V1__Route
    */
   char *destination_cidr;
   /*
-   * The node to send it to. In a list: its name and, if the route is to follow changes of it, the address in use.
-   * A route without a name here leads nowhere, and is deleted.
+   * The node to send it to. In a list: its name or provider_id and, if the route is to follow changes of it, the
+   * address in use. A route with neither leads nowhere, and is deleted.
    */
   Martlet__Cloud__V1__Node *target;
 };
