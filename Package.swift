@@ -64,6 +64,7 @@ let documented: Set<String> = [
     "LocalVolumes",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "Scheduler", "Store", "Transport",
+    "Proxy",
 ]
 
 let package = Package(
@@ -173,7 +174,7 @@ let package = Package(
         library("Shim", ["Core", "Wire", "Linux"]),
         library(
             "Proxy",
-            ["Core", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
+            ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
         ),
         library("DNS", ["Core", "KubernetesAPI", "DNSMessages", "Linux", "KubernetesClient", nio, nioPosix, logging]),
         library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", nio, logging]),
@@ -303,7 +304,7 @@ let package = Package(
         tests("CloudProviderTests", ["Core", "Wire", "KubernetesAPI", "RPC", "CloudProvider", logging]),
         tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "Proxy", logging]),
+        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", logging]),
         tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "DNS", nio, nioPosix]),
         tests(
             "CommandLineToolTests",

@@ -3,9 +3,10 @@ internal import Glibc
 /// The kernel settings that services need: forwarding, and node ports at 127.0.0.1.
 package enum KernelSettings {
     private static let bridges = "/proc/sys/net/bridge/bridge-nf-call-iptables"
+    private static let bridgesIPv6 = "/proc/sys/net/bridge/bridge-nf-call-ip6tables"
 
     /// The files below `/proc/sys` that a proxy may write to.
-    package static var paths: [String] { Self.needed.map(\.path) + [Self.bridges] }
+    package static var paths: [String] { Self.needed.map(\.path) + [Self.bridges, Self.bridgesIPv6] }
 
     private static let needed: [(path: String, value: String)] = [
         ("/proc/sys/net/ipv4/ip_forward", "1"),
@@ -33,8 +34,17 @@ package enum KernelSettings {
     /// Tries to enable bridge netfilter if the kernel has the setting; returns true if bridged packets pass through
     /// nftables.
     static func filterBridges() -> Bool {
-        if Self.read(Self.bridges) == "1" { return true }
-        let descriptor = open(Self.bridges, O_WRONLY | O_CLOEXEC)
+        Self.enable(Self.bridges)
+    }
+
+    /// Tries the same for IPv6, by whose link-local addresses pods could go around NetworkPolicies.
+    static func filterBridgedIPv6() {
+        _ = Self.enable(Self.bridgesIPv6)
+    }
+
+    private static func enable(_ path: String) -> Bool {
+        if Self.read(path) == "1" { return true }
+        let descriptor = open(path, O_WRONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
         return write(descriptor, [UInt8(ascii: "1")], 1) == 1

@@ -40,6 +40,17 @@ package struct KernelTable {
         guard let script else { return }
         // Until the end nobody knows: after a failure the next transaction replaces the table whole.
         self.forget()
+        await TransactionQueue.shared.enter()
+        do {
+            try await self.commit(script, leadingTo: table)
+        } catch {
+            await TransactionQueue.shared.leave()
+            throw error
+        }
+        await TransactionQueue.shared.leave()
+    }
+
+    private mutating func commit(_ script: String, leadingTo table: NftTable) async throws {
         let before = try Self.generation()
         try await self.nft.apply(script)
         self.table = table
@@ -48,6 +59,11 @@ package struct KernelTable {
         // Where another transaction came between, what was seen may be its work.
         guard after == before &+ 1, let content else { return }
         self.lastLook = Look(generation: after, content: content)
+    }
+
+    /// True if the kernel has a table of that name and family.
+    static func exists(_ table: NftTable) throws(SyscallError) -> Bool {
+        try Self.ask(.tables, in: table.family).contains { $0.text(1) == table.name }
     }
 
     /// The result of checking the kernel's table.
@@ -104,11 +120,13 @@ package struct KernelTable {
         do throws(SyscallError) {
             // Of these two the first attribute is the table's name.
             for request in [Request.tables, .chains] {
-                for object in try Self.ask(request) where object.text(1) == table.name { add(object.bytes) }
+                for object in try Self.ask(request, in: table.family) where object.text(1) == table.name {
+                    add(object.bytes)
+                }
             }
-            for rule in try Self.ask(.rules, table.name) { add(rule.bytes) }
+            for rule in try Self.ask(.rules, in: table.family, table.name) { add(rule.bytes) }
             for name in table.collections.filter({ !$0.value.isDynamic }).keys.sorted() {
-                for part in try Self.ask(.elements, table.name, name) {
+                for part in try Self.ask(.elements, in: table.family, table.name, name) {
                     // NFTA_SET_ELEM_LIST_ELEMENTS: how many there are in one part is the kernel's choice.
                     for list in part where list.type == 3 {
                         for element in NetlinkAttributes(list.value) { add(element.value) }
@@ -127,11 +145,12 @@ package struct KernelTable {
     private static func memories(of table: NftTable) -> String {
         table.collections.filter(\.value.isDynamic).keys.sorted().map { name in
             // A set that is not there yet has none.
-            let parts = (try? Self.ask(.elements, table.name, name)) ?? []
+            let parts = (try? Self.ask(.elements, in: table.family, table.name, name)) ?? []
             let lists = parts.flatMap { part in part.filter { $0.type == 3 } }
             let elements = lists.flatMap { list in NetlinkAttributes(list.value).compactMap { Self.client($0.value) } }
             guard !elements.isEmpty else { return "" }
-            return "add element ip \(table.name) \(name) { \(elements.joined(separator: ", ")) }\n"
+            return
+                "add element \(table.family.rawValue) \(table.name) \(name) { \(elements.joined(separator: ", ")) }\n"
         }.joined()
     }
 
@@ -151,12 +170,14 @@ package struct KernelTable {
     /// - Parameter names: the first attributes: the table's name, then that of what is in it.
     private static func ask(
         _ request: Request,
+        in family: NftTable.Family = .ip,
         isDump: Bool = true,
         _ names: String...
     ) throws(SyscallError) -> [NetlinkAttributes] {
         // `struct nfgenmsg`; NFNL_SUBSYS_NFTABLES is in the upper byte of the type.
         let attributes = names.enumerated().flatMap { Netlink.attribute(UInt16($0.offset + 1), $0.element) }
-        let body = [UInt8(AF_INET), 0, 0, 0] + attributes
+        // NFPROTO_INET is 1.
+        let body = [family == .ip ? UInt8(AF_INET) : 1, 0, 0, 0] + attributes
         return try Netlink.ask(.netfilter, type: 10 << 8 | request.rawValue, isDump: isDump, body)
             .map { NetlinkAttributes($0.dropFirst(4)) }
     }

@@ -16,8 +16,8 @@ package struct NftClient: Sendable {
     }
 
     /// Takes the table with that name out of the kernel, where there is one.
-    package func remove(table name: String) async throws {
-        try await self.apply("add table ip \(name)\ndelete table ip \(name)\n")
+    package func remove(table name: String, family: NftTable.Family = .ip) async throws {
+        try await self.apply("add table \(family.rawValue) \(name)\ndelete table \(family.rawValue) \(name)\n")
     }
 
     /// The names of the kernel's IPv4 tables, whoever made them.

@@ -2,7 +2,7 @@ extension NftTable {
     /// The transaction that puts this table into the kernel, whatever stood there under its name before.
     package func replacementScript() -> String {
         // `delete` fails where there is no table, so it is added first; all of it takes effect at once or not at all.
-        var lines = ["add table ip \(self.name)", "delete table ip \(self.name)", "add table ip \(self.name)"]
+        var lines = ["add", "delete", "add"].map { "\($0) table \(self.family.rawValue) \(self.name)" }
         lines += self.changes(from: NftTable(name: self.name))
         return lines.joined(separator: "\n") + "\n"
     }
@@ -16,7 +16,7 @@ extension NftTable {
     /// The commands of a transaction, ordered so that nothing refers to what is not there (yet or any more).
     private func changes(from previous: NftTable) -> [String] {
         var lines: [String] = []
-        let table = "ip \(self.name)"
+        let table = "\(self.family.rawValue) \(self.name)"
         for (name, chain) in self.chains.sorted(by: { $0.key < $1.key }) where previous.chains[name] == nil {
             lines.append("add chain \(table) \(name)" + (chain.hook.map { " { \($0) }" } ?? ""))
         }
@@ -36,13 +36,12 @@ extension NftTable {
             lines += chain.rules.map { "add rule \(table) \(name) \($0)" }
         }
         let gone = previous.chains.keys.filter { self.chains[$0] == nil }.sorted()
-        // All are emptied before any goes: they may jump to each other.
+        let unused = previous.collections.filter { self.collections[$0.key] == nil }.sorted { $0.key < $1.key }
+        // All are emptied before any goes: chains and maps may jump to chains.
         lines += gone.map { "flush chain \(table) \($0)" }
+        lines += unused.filter(\.value.isMap).map { "flush map \(table) \($0.key)" }
         lines += gone.map { "delete chain \(table) \($0)" }
-        for (name, collection) in previous.collections.sorted(by: { $0.key < $1.key })
-        where self.collections[name] == nil {
-            lines.append("delete \(collection.kind) \(table) \(name)")
-        }
+        lines += unused.map { "delete \($0.value.kind) \(table) \($0.key)" }
         return lines
     }
 }

@@ -47,15 +47,26 @@ package struct NftTable: Hashable, Sendable {
         }
     }
 
-    /// The table's name; its family is `ip`.
+    /// An address family of nftables.
+    package enum Family: String, Hashable, Sendable {
+        /// IPv4.
+        case ip
+        /// IPv4 and IPv6.
+        case inet
+    }
+
+    /// The table's name.
     package var name: String
+    /// The packets that its hooks see.
+    package var family: Family
     /// The sets and maps by name.
     package var collections: [String: Collection] = [:]
     /// The chains by name.
     package var chains: [String: Chain] = [:]
 
     /// An empty table.
-    package init(name: String) {
+    package init(name: String, family: Family = .ip) {
         self.name = name
+        self.family = family
     }
 }

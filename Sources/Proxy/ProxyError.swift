@@ -10,6 +10,8 @@ package struct ProxyError: Error, Sendable, CustomStringConvertible {
         case settingFailed
         /// The pods of another node cannot be reached.
         case noRoute
+        /// The NetworkPolicies are not in the kernel.
+        case notEnforced
     }
 
     /// The kind of failure.

@@ -25,6 +25,8 @@ package struct RuntimeConfiguration: Sendable {
     /// The directory that configures registry mirrors, laid out as containerd's `certs.d`; no mirrors if it does not
     /// exist.
     package var registryConfigPath: String
+    /// Told of the sandboxes' addresses.
+    package var networkObserver: (any PodNetworkObserver)?
 
     package init(
         address: String = "/run/martlet/runtime.sock",

@@ -30,6 +30,7 @@ package final class RuntimeService: Sendable {
             throw RuntimeError(.failedPrecondition, "another runtime uses \(self.configuration.state)")
         }
         await self.engine.recovery.recover()
+        self.engine.networks.announceRecovered()
         try Files.makeDirectories(Files.parent(self.configuration.address))
         // Held by the lock, a socket that is there has no listener.
         try Files.remove(self.configuration.address)

@@ -166,7 +166,7 @@ struct NftKernelTests {
         """
 
     /// Runs a script in network, mount and process namespaces of its own, which take all it makes with them.
-    private static func run(_ script: String) throws -> String {
+    static func run(_ script: String) throws -> String {
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/unshare")
         process.arguments = ["-mnpf", "--mount-proc", "--kill-child", "bash", "-c", script]

@@ -5,12 +5,6 @@ internal import Wire
 struct WriteWarnings: AdmissionStep {
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation == .create || attributes.operation == .update else { return }
-        if attributes.isOn(NetworkingV1.NetworkPolicy.self) {
-            attributes.notes.warn(
-                "Martlet does not enforce NetworkPolicy yet: unless another network plugin does, it restricts no "
-                    + "traffic"
-            )
-        }
         if let account = attributes.object(as: CoreV1.ServiceAccount.self) {
             let annotation = MountableSecrets.annotation
             let old = attributes.old(as: CoreV1.ServiceAccount.self)

@@ -127,6 +127,9 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The name of the nftables table.
     package var tableName: String { "martlet" + self.suffix }
 
+    /// The name of the nftables table for NetworkPolicies.
+    var policyTableName: String { self.tableName + "-policy" }
+
     /// The name of the pods' bridge; interface names have 15 bytes at most.
     package var bridgeName: String { String(("martlet" + self.suffix).prefix(15)) }
 

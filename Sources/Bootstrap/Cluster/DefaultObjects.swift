@@ -8,22 +8,30 @@ struct DefaultObjects: Sendable {
     /// Informers of the objects: one that is right in its cache costs the API server no request.
     struct Caches: Sendable {
         let bindings: Informer<RBACV1.ClusterRoleBinding>
+        let policyRole: Informer<RBACV1.ClusterRole>
         let service: Informer<CoreV1.Service>
         let slice: Informer<DiscoveryV1.EndpointSlice>
 
         init(_ informers: SharedInformers) throws {
             self.bindings = try informers.informer()
+            self.policyRole = try informers.informer(fieldSelector: "metadata.name=\(DefaultObjects.policyRoleName)")
             self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
             self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
         }
     }
 
     static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
+    static let policyRoleName = "martlet:network-policy"
 
     let options: ClusterOptions
 
     /// Makes what is missing, and corrects what was changed.
     func keep(_ client: KubernetesClient, caches: Caches?) async throws {
+        try await Self.keep(Self.policyRole, client, cache: caches?.policyRole) { found in
+            var right = found
+            if found.metadata.annotations[Self.autoupdate] != "false" { right.rules = Self.policyRole.rules }
+            return right
+        }
         for binding in Self.bindings {
             try await Self.keep(binding, client, cache: caches?.bindings) { found in
                 guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
@@ -87,8 +95,24 @@ struct DefaultObjects: Sendable {
         }
     }
 
+    /// The ClusterRole with which a node enforces NetworkPolicies.
+    private static var policyRole: RBACV1.ClusterRole {
+        RBACV1.ClusterRole {
+            $0.metadata.name = Self.policyRoleName
+            $0.metadata.annotations = [Self.autoupdate: "true"]
+            $0.rules = [("", ["namespaces", "pods"]), ("networking.k8s.io", ["networkpolicies"])].map { group, names in
+                RBACV1.PolicyRule {
+                    $0.verbs = ["list", "watch"]
+                    $0.apiGroups = [group]
+                    $0.resources = names
+                }
+            }
+        }
+    }
+
     /// The ClusterRoleBindings that let joining machines, and nodes for themselves, request kubelet certificates and
-    /// have them approved, and that give the API server access to kubelets that are not Martlet's.
+    /// have them approved, that give the API server access to kubelets that are not Martlet's, and that let control
+    /// planes enforce NetworkPolicies.
     private static var bindings: [RBACV1.ClusterRoleBinding] {
         let role = "system:certificates.k8s.io:certificatesigningrequests:"
         return [
@@ -96,6 +120,7 @@ struct DefaultObjects: Sendable {
             ("martlet:node-autoapprove-bootstrap", role + "nodeclient", "Group", "system:bootstrappers"),
             ("martlet:node-autoapprove-certificate-rotation", role + "selfnodeclient", "Group", "system:nodes"),
             ("martlet:kubelet-api", "system:kubelet-api-admin", "User", ClusterCertificate.kubeletClientName),
+            (Self.policyRoleName, Self.policyRoleName, "User", "system:kube-proxy"),
         ].map { name, role, kind, subject in
             RBACV1.ClusterRoleBinding {
                 $0.metadata.name = name

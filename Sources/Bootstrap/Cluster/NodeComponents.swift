@@ -66,7 +66,10 @@ struct NodeComponents: Sendable {
     }
 
     private var all: [Component] {
-        var all: [Component] = [("runtime", self.runRuntime), ("kubelet", self.runKubelet)]
+        // A CNI provider enforces NetworkPolicies itself.
+        let attachments = self.options.hasExternalNetwork ? nil : AttachedPods(clock: self.clock)
+        var all: [Component] = [("runtime", { try await self.runRuntime(attachments) }), ("kubelet", self.runKubelet)]
+        if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
         if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
         if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
         if self.options.endpoint != nil, !self.options.hasExternalNetwork {
@@ -121,10 +124,32 @@ struct NodeComponents: Sendable {
             .run(seed: .random(in: 0...UInt64.max))
     }
 
-    private func runRuntime() async throws {
+    private func runPolicyEnforcer(_ attachments: AttachedPods) async throws {
+        var compiler = PolicyCompiler(
+            tableName: self.options.policyTableName,
+            nodeName: self.options.nodeName,
+            nodePodRange: self.options.nodePodRange,
+            bridge: self.options.bridgeName
+        )
+        if !self.options.skippedPhases.contains(.dns), let service = IPAddress(self.options.dnsServiceAddress),
+            let address = IPAddress(self.options.nodeAddress)
+        {
+            compiler.dns = .init(service: service, address: address, port: self.options.dnsPort)
+        }
+        try await PolicyEnforcer(
+            compiler: compiler,
+            attachments: attachments,
+            client: try self.client(.proxy),
+            clock: self.clock,
+            logger: self.logger.of("network-policy")
+        ).run(seed: .random(in: 0...UInt64.max))
+    }
+
+    private func runRuntime(_ attachments: AttachedPods?) async throws {
         try self.keepNetworkConfiguration()
-        let logger = self.logger.of("runtime")
-        try await RuntimeService(self.layout.runtimeConfiguration, clock: self.clock, logger: logger).run()
+        var configuration = self.layout.runtimeConfiguration
+        configuration.networkObserver = attachments.map(NetworkPolicyGate.init)
+        try await RuntimeService(configuration, clock: self.clock, logger: self.logger.of("runtime")).run()
     }
 
     private func runKubelet() async throws {

@@ -54,6 +54,7 @@ struct ClusterTeardown {
     private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
             try await NftClient().remove(table: self.options.tableName)
+            try await NftClient().remove(table: self.options.policyTableName, family: .inet)
             try await HostPortRules.remove()
         }
         try await self.console.step("links") { try await self.removeLinks() }

@@ -33,6 +33,27 @@ final class PodNetworks: Sendable {
         return try await BlockingWork.run(.plugins) { try self.plugins.add(try self.configurations.current(), pod) }
     }
 
+    /// Waits until the observer lets containers start in a sandbox that was attached.
+    func admit(_ record: SandboxRecord, to network: NetworkResult?) async throws {
+        guard let network else { return }
+        try await self.observer?.admit(Self.attached(record, to: network))
+    }
+
+    /// Tells the observer of the sandboxes of an earlier run.
+    func announceRecovered() {
+        for record in self.records.sandboxes.all where record.isReady {
+            if let network = record.network { self.observer?.didRecover(Self.attached(record, to: network)) }
+        }
+    }
+
+    private var observer: (any PodNetworkObserver)? { self.context.configuration.networkObserver }
+
+    private static func attached(_ record: SandboxRecord, to network: NetworkResult) -> AttachedSandbox {
+        let metadata = record.config.metadata
+        let pod = (metadata.namespace, metadata.name, metadata.uid)
+        return AttachedSandbox(id: record.id, pod: pod, labels: record.config.labels, addresses: network.addresses)
+    }
+
     /// CNI DEL, and the end of the network namespace. Blocks.
     func release(_ record: SandboxRecord) throws {
         let path = self.context.paths.networkNamespace(record.id)
@@ -46,6 +67,7 @@ final class PodNetworks: Sendable {
             let pod = try Self.pod(record.id, record.config, path: isPinned ? path : "")
             try self.plugins.delete(list, pod, result: record.network?.result)
         }
+        self.observer?.didRelease(sandbox: record.id)
         try self.context.system.unmount(path)
         try Files.remove(path)
     }
@@ -135,7 +157,10 @@ final class PodNetworks: Sendable {
         }
         self.records.sandboxes.note(id) { $0.network = network }
         // Everybody knows the pod by its address: with another one it needs a new sandbox.
-        if network.addresses != old.addresses { self.monitor.becameUseless(id) }
+        if network.addresses != old.addresses {
+            self.monitor.becameUseless(id)
+            try await self.admit(record, to: network)
+        }
         return true
     }
 }

@@ -90,6 +90,7 @@ struct SandboxManager: Sendable {
             if !missing.isEmpty { try self.records.sandboxes.update(record.id) { $0.madeGroups = missing } }
         }
         let network = try await self.networks.attach(record)
+        try await self.networks.admit(record, to: network)
         _ = try await shim
         try self.records.sandboxes.update(id) {
             $0.network = network

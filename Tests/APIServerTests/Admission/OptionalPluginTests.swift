@@ -206,19 +206,4 @@ struct OptionalPluginTests {
             )
         }
     }
-
-    @Test func networkPoliciesAreAcceptedWithAWarning() async throws {
-        try await TestServer.run { server in
-            let path = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"
-            let expected =
-                "299 - \"Martlet does not enforce NetworkPolicy yet: unless another network plugin does, it "
-                + "restricts no traffic\""
-            let made = try await server.send("POST", path, #"{"metadata":{"name":"deny"},"spec":{"podSelector":{}}}"#)
-            #expect(made.status == 201)
-            #expect(made.headers.first("warning") == expected)
-            let change = #"{"metadata":{"labels":{"a":"b"}}}"#
-            #expect(try await server.mergePatch(path + "/deny", change).headers.first("warning") == expected)
-            #expect(try await server.send("GET", path + "/deny").headers.first("warning") == nil)
-        }
-    }
 }

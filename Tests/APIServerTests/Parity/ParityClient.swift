@@ -37,7 +37,7 @@ struct ParityClient {
         var answer: JSONObject = ["code": .integer(Int64(response.status))]
         let type = response.headers.first("content-type") ?? ""
         if type != "application/json" { answer["type"] = .string(type) }
-        let warnings = response.headers.all("warning").filter { !$0.contains("Martlet") }
+        let warnings = response.headers.all("warning")
         if !warnings.isEmpty { answer["warnings"] = .array(warnings.map(JSONValue.string)) }
         answer["body"] = body
         return self.masked(.object(answer))

@@ -1,0 +1,110 @@
+package import Core
+package import KubernetesClient
+internal import Synchronization
+
+/// A pod's sandbox on the node's network, as the container runtime knows it.
+package struct AttachedPod: Hashable, Sendable {
+    let pod: ObjectKey
+    let uid: String
+    let labels: [String: String]
+    let address: IPAddress
+
+    /// - Parameter labels: the pod's labels when the sandbox was made.
+    package init(pod: ObjectKey, uid: String, labels: [String: String], address: IPAddress) {
+        self.pod = pod
+        self.uid = uid
+        self.labels = labels
+        self.address = address
+    }
+}
+
+/// The meeting place of the container runtime and the `PolicyEnforcer`: the one tells of its sandboxes, and waits
+/// until the other has their rules in the kernel. It outlives restarts of both.
+///
+/// State: `Mutex`; bells ring after it is released.
+package final class AttachedPods: Sendable {
+    /// The sandboxes at one moment.
+    struct Snapshot {
+        let version: Int
+        /// Oldest first: of two with one address the later one has it.
+        let all: [AttachedPod]
+        /// The addresses of the new sandboxes that wait.
+        let waiting: [IPAddress]
+    }
+
+    private struct State {
+        var version = 0
+        var enforcedVersion = 0
+        var sandboxes: [String: (version: Int, attachment: AttachedPod)] = [:]
+        var waiters: [String: Doorbell] = [:]
+        var failure: String?
+    }
+
+    private static let patience = Duration.seconds(30)
+
+    /// Rung for the enforcer at every change.
+    let bell = Doorbell()
+    private let clock: any WallClock
+    private let state = Mutex(State())
+
+    /// No sandbox yet.
+    package init(clock: any WallClock) {
+        self.clock = clock
+    }
+
+    /// Notes a sandbox that is running already, or with nil the end of one.
+    package func note(_ attachment: AttachedPod?, sandbox id: String) {
+        self.state.withLock { state in
+            state.version += 1
+            state.sandboxes[id] = attachment.map { (state.version, $0) }
+        }
+        self.bell.ring()
+    }
+
+    /// Notes a new sandbox, and returns once the policies hold for it; throws if they do not in time.
+    package func admit(_ attachment: AttachedPod, sandbox id: String) async throws {
+        let (waiter, deadline) = (Doorbell(), self.clock.steady() + Self.patience)
+        let version = self.state.withLock { state in
+            state.version += 1
+            state.sandboxes[id] = (state.version, attachment)
+            state.waiters[id] = waiter
+            return state.version
+        }
+        defer { self.state.withLock { $0.waiters[id] = nil } }
+        self.bell.ring()
+        while self.state.withLock({ $0.enforcedVersion < version }) {
+            try Task.checkCancellation()
+            guard self.clock.steady() < deadline else {
+                let reason = self.state.withLock { $0.failure } ?? "no list of them from the API server"
+                throw ProxyError(.notEnforced, "network policies are not in force: \(reason)")
+            }
+            await waiter.wait(atMost: deadline - self.clock.steady(), on: self.clock)
+        }
+    }
+
+    var snapshot: Snapshot {
+        self.state.withLock { state in
+            let entries = state.sandboxes.sorted { $0.value.version < $1.value.version }
+            let waiting = entries.filter { state.waiters[$0.key] != nil && $0.value.version > state.enforcedVersion }
+            return Snapshot(
+                version: state.version,
+                all: entries.map(\.value.attachment),
+                waiting: waiting.map(\.value.attachment.address)
+            )
+        }
+    }
+
+    /// Lets the sandboxes of a snapshot start.
+    func didEnforce(_ snapshot: Snapshot) {
+        let waiters = self.state.withLock { state in
+            (state.enforcedVersion, state.failure) = (snapshot.version, nil)
+            return Array(state.waiters.values)
+        }
+        for waiter in waiters { waiter.ring() }
+    }
+
+    /// Keeps the reason to give to sandboxes that wait in vain.
+    func didFail(_ error: any Error) {
+        self.state.withLock { $0.failure = "\(error)" }
+    }
+}

@@ -1,0 +1,34 @@
+internal import KubernetesAPI
+
+/// A NetworkPolicy with its selectors, blocks and ports parsed. Whatever cannot be read allows nothing.
+struct ParsedPolicy: Hashable, Sendable {
+    /// A policy type; the raw value begins the names of its chains and maps.
+    enum Direction: String, CaseIterable, Sendable {
+        case ingress, egress
+    }
+
+    /// The allowed ports by peer. Rules only ever add to each other, so their order and borders do not matter.
+    typealias Grants = [PolicyPeer: PolicyPorts]
+
+    let podSelector: LabelSelector
+    /// An entry for each direction in which the selected pods are isolated.
+    private(set) var grants: [Direction: Grants] = [:]
+
+    init(_ policy: NetworkingV1.NetworkPolicy) {
+        let (spec, namespace) = (policy.spec, policy.metadata.namespace)
+        let selector = try? LabelSelector(spec.podSelector)
+        self.podSelector = selector ?? .everything
+        let rules: [(type: String, Direction, [([NetworkingV1.NetworkPolicyPeer], PolicyPorts)])] = [
+            ("Ingress", .ingress, spec.ingress.map { ($0.from, PolicyPorts($0.ports)) }),
+            ("Egress", .egress, spec.egress.map { ($0.to, PolicyPorts($0.ports)) }),
+        ]
+        for (type, direction, rules) in rules where spec.policyTypes.contains(type) {
+            var grants = Grants()
+            for (peers, ports) in rules where selector != nil {
+                let parsed = peers.isEmpty ? [.everyone] : peers.compactMap { PolicyPeer($0, namespace: namespace) }
+                for peer in parsed { grants[peer, default: PolicyPorts()].formUnion(ports) }
+            }
+            self.grants[direction] = grants
+        }
+    }
+}

@@ -1,0 +1,96 @@
+internal import KubernetesAPI
+
+/// The isolation of one node's pods in one direction: the sum of the policies that select each, indexed by peer.
+/// Policies that select no pod of the node leave no trace in it.
+struct PodIsolation {
+    /// The isolated pods that have the same grants.
+    struct Group {
+        let addresses: [Int]
+        let grants: ParsedPolicy.Grants
+    }
+
+    /// A peer, and the ports that each group (an index of `groups`) grants it.
+    struct Peer {
+        /// A fingerprint of the peer, which stays the same while policies come and go.
+        let id: Int
+        let grants: [(group: Int, ports: PolicyPorts)]
+        /// True if its ports depend on the pod at the other end.
+        let hasNamedPorts: Bool
+    }
+
+    typealias Selector = (pods: LabelSelector, peer: Peer)
+
+    let direction: ParsedPolicy.Direction
+    /// The addresses of the pods that no policy isolates.
+    private(set) var open: [Int] = []
+    private(set) var groups: [Group] = []
+    private(set) var blocks: [(addresses: RangeSet<Int>, peer: Peer)] = []
+    private var neighbours: [String: [Selector]] = [:]
+    private var others: [LabelSelector: [Selector]] = [:]
+    private let namespaceLabels: [String: [String: String]]
+
+    init(_ direction: ParsedPolicy.Direction, of pods: [PolicyPod.Identity: [Int]], inputs: PolicyInputs) {
+        self.direction = direction
+        self.namespaceLabels = inputs.namespaceLabels
+        var members: [ParsedPolicy.Grants: [Int]] = [:]
+        for (pod, addresses) in pods {
+            if let grants = Self.grants(direction, of: pod, policies: inputs.policies[pod.namespace] ?? [:]) {
+                members[grants, default: []] += addresses
+            } else {
+                self.open += addresses
+            }
+        }
+        var granted: [PolicyPeer: [(group: Int, ports: PolicyPorts)]] = [:]
+        for (grants, addresses) in members {
+            for (peer, ports) in grants { granted[peer, default: []].append((self.groups.count, ports)) }
+            self.groups.append(Group(addresses: addresses, grants: grants))
+        }
+        for (key, grants) in granted {
+            let peer = Peer(
+                id: key.hashValue,
+                grants: grants,
+                hasNamedPorts: grants.contains { !$0.ports.names.isEmpty }
+            )
+            switch key {
+            case .addresses(let addresses): self.blocks.append((addresses, peer))
+            case .neighbours(let pods, let namespace): self.neighbours[namespace, default: []].append((pods, peer))
+            case .pods(let pods, let namespaces): self.others[namespaces, default: []].append((pods, peer))
+            }
+        }
+    }
+
+    /// Nil if no policy isolates the pod.
+    private static func grants(
+        _ direction: ParsedPolicy.Direction,
+        of pod: PolicyPod.Identity,
+        policies: [String: ParsedPolicy]
+    ) -> ParsedPolicy.Grants? {
+        var (sum, isIsolated) = (ParsedPolicy.Grants(), false)
+        for policy in policies.values {
+            guard let grants = policy.grants[direction], policy.podSelector.matches(pod.labels) else { continue }
+            isIsolated = true
+            for (peer, ports) in grants {
+                // A name is the destination's: for ingress that is this pod.
+                let own = direction == .ingress ? ports.resolved(by: pod.ports) : ports
+                sum[peer, default: PolicyPorts()].formUnion(own)
+            }
+        }
+        return isIsolated ? sum : nil
+    }
+
+    /// The pod selectors that apply in a namespace. One whose labels are not known yet matches no namespace selector.
+    func selectors(in namespace: String) -> [Selector] {
+        let own = self.neighbours[namespace] ?? []
+        guard let labels = self.namespaceLabels[namespace] else { return own }
+        return own + self.others.flatMap { $0.key.matches(labels) ? $0.value : [] }
+    }
+
+    /// The ports that each group grants a pod which is all of `peers`, and has the named ports `declared`.
+    func ports(for peers: [Peer], declared: [PolicyPorts.Name: [Int]]) -> [Int: PolicyPorts] {
+        var sums: [Int: PolicyPorts] = [:]
+        for peer in peers {
+            for (group, ports) in peer.grants { sums[group, default: PolicyPorts()].formUnion(ports) }
+        }
+        return sums.mapValues { $0.resolved(by: declared) }
+    }
+}

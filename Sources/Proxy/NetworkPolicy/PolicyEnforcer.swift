@@ -1,0 +1,194 @@
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// Enforces NetworkPolicies on one node: keeps its policy table as policies, pods and namespaces say.
+///
+/// While the cluster has no policy there is no table, no timer and no watch but that of policies. The table stays when
+/// the enforcer ends, and a new one leaves it alone until it has listed everything.
+///
+/// State: `Mutex`, filled by the informers; the kernel's table belongs to `run`'s own task.
+package final class PolicyEnforcer: Sendable {
+    private struct State {
+        var inputs = PolicyInputs()
+        /// Grows with every change that may change the rules.
+        var version = 0
+    }
+
+    /// The time for which changes are batched before a transaction.
+    private static let gatheringTime = Duration.milliseconds(20)
+    /// The interval at which the kernel's rules are checked for drift.
+    private static let checkInterval = Duration.seconds(5)
+    /// The initial and maximum backoff after a failed transaction.
+    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(10))
+
+    private let compiler: PolicyCompiler
+    private let attachments: AttachedPods
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+    private let events: EventRecorder
+    private let state = Mutex(State())
+
+    /// An enforcer that watches through `client`, for one `run`.
+    package init(
+        compiler: PolicyCompiler,
+        attachments: AttachedPods,
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.compiler = compiler
+        self.attachments = attachments
+        self.client = client
+        self.clock = clock
+        self.logger = logger
+        let host = compiler.nodeName
+        self.events = EventRecorder(
+            client: client,
+            component: "network-policy",
+            host: host,
+            clock: clock,
+            logger: logger
+        )
+    }
+
+    /// Keeps the table until cancelled.
+    package func run(seed: UInt64) async throws {
+        let nft = try NftClient()
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        try informers.informer(NetworkingV1.NetworkPolicy.self).onChange { old, new in
+            self.change { $0.update(from: old, to: new) }
+        }
+        try await Self.watching(informers) {
+            while true {
+                try await self.rest(nft)
+                try await self.enforce(nft, seed: seed)
+            }
+        }
+    }
+
+    private var nodeName: String { self.compiler.nodeName }
+    private var hasPolicies: Bool { self.state.withLock { !$0.inputs.policies.isEmpty } }
+
+    private func change(_ update: (inout PolicyInputs) -> Bool) {
+        let matters = self.state.withLock { state in
+            guard update(&state.inputs) else { return false }
+            state.version += 1
+            return true
+        }
+        if matters { self.attachments.bell.ring() }
+    }
+
+    /// Runs `body` once the informers have listed, and ends them with it.
+    private static func watching(
+        _ informers: SharedInformers,
+        _ body: @escaping @Sendable () async throws -> Void
+    ) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addTask {
+                await informers.waitForSync()
+                try Task.checkCancellation()
+                try await body()
+            }
+            try await group.next()
+            group.cancelAll()
+        }
+    }
+
+    /// Removes the table, and lets every sandbox start, until there is a policy.
+    private func rest(_ nft: NftClient) async throws {
+        guard !self.hasPolicies else { return }
+        try await self.retrying {
+            let table = NftTable(name: self.compiler.tableName, family: .inet)
+            if try KernelTable.exists(table) { try await nft.remove(table: table.name, family: table.family) }
+        }
+        while true {
+            try Task.checkCancellation()
+            let sandboxes = self.attachments.snapshot
+            guard !self.hasPolicies else { return }
+            self.attachments.didEnforce(sandboxes)
+            await self.attachments.bell.wait()
+        }
+    }
+
+    /// Watches pods and namespaces, and keeps the table, until there is no policy.
+    private func enforce(_ nft: NftClient, seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        try informers.informer(CoreV1.Pod.self, fieldSelector: "status.phase!=Succeeded,status.phase!=Failed")
+            .onChange { old, new in self.change { $0.update(from: old, to: new) } }
+        try informers.informer(CoreV1.Namespace.self).onChange { old, new in
+            self.change { $0.update(from: old, to: new) }
+        }
+        defer { self.state.withLock { $0.inputs.forgetAllButPolicies() } }
+        async let _ = self.events.run()
+        try await Self.watching(informers) { try await self.keepTable(nft) }
+    }
+
+    private func keepTable(_ nft: NftClient) async throws {
+        var kernel = KernelTable(nft)
+        var kept: (inputs: Int, sandboxes: Int)?
+        var isBridgeFiltered = true
+        while self.hasPolicies {
+            try await self.retrying {
+                isBridgeFiltered = await self.filterBridge(wasFiltered: isBridgeFiltered)
+                let finding = try kernel.look()
+                if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
+                let sandboxes = self.attachments.snapshot
+                let state = self.state.withLock { $0 }
+                let versions = (state.version, sandboxes.version)
+                guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
+                try await kernel.put(self.compiler.table(for: state.inputs, attached: sandboxes.all))
+                await Self.forgetConnections(of: sandboxes.waiting)
+                self.attachments.didEnforce(sandboxes)
+                kept = versions
+            }
+            let version = kept?.inputs
+            await self.attachments.bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+            if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
+        }
+    }
+
+    /// Repeats `step` until it succeeds; the kernel keeps the last good rules meanwhile.
+    private func retrying(_ step: () async throws -> Void) async throws {
+        var delay = Self.retryDelay.first
+        while true {
+            try Task.checkCancellation()
+            do {
+                return try await step()
+            } catch {
+                try Task.checkCancellation()
+                self.logger.error("failed to sync network policies", metadata: [LogKey.error: "\(error)"])
+                self.attachments.didFail(error)
+                try await self.clock.sleep(for: delay)
+                delay = min(delay * 2, Self.retryDelay.last)
+            }
+        }
+    }
+
+    /// Returns true if packets between the pods of this node meet the rules.
+    private func filterBridge(wasFiltered: Bool) async -> Bool {
+        if wasFiltered, !KernelSettings.filterBridges() { try? await Program("modprobe")?.run(["br_netfilter"]) }
+        KernelSettings.filterBridgedIPv6()
+        if KernelSettings.filterBridges() { return true }
+        guard wasFiltered else { return false }
+        let message = "network policies do not hold between the pods of this node: the kernel lacks br_netfilter"
+        self.logger.error("\(message)")
+        let node = CoreV1.ObjectReference { ($0.kind, $0.name, $0.uid) = ("Node", self.nodeName, self.nodeName) }
+        self.events.record(node, .warning, reason: "NetworkPolicyNotEnforced", message: message)
+        return false
+    }
+
+    /// A new pod must not inherit the connections that were allowed to the last one with its address.
+    private static func forgetConnections(of addresses: [IPAddress]) async {
+        guard !addresses.isEmpty, let conntrack = Program("conntrack") else { return }
+        for address in addresses {
+            // It fails when there is no such connection, which is just as well.
+            for end in ["--orig-src", "--reply-src"] { try? await conntrack.run(["-D", end, "\(address)"]) }
+        }
+    }
+}

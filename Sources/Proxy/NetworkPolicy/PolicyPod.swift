@@ -1,0 +1,42 @@
+internal import Core
+internal import KubernetesAPI
+
+/// The part of a pod that NetworkPolicies depend on.
+struct PolicyPod: Hashable, Sendable {
+    /// All that a policy can tell pods apart by, save their address; the replicas of a workload share it.
+    struct Identity: Hashable, Sendable {
+        var namespace: String
+        var labels: [String: String]
+        var ports: [PolicyPorts.Name: [Int]] = [:]
+    }
+
+    /// The strength of a pod's claim to an address that another pod's status names as well.
+    enum Standing: Comparable, Sendable {
+        case terminating, unready, ready
+    }
+
+    /// The UID that the pod's sandbox has: for a mirror pod that of its static pod.
+    let uid: String
+    let nodeName: String
+    let address: Int?
+    let standing: Standing
+    private(set) var identity: Identity
+
+    /// Nil for a pod that has no address of its own: it has ended, or is on the host's network.
+    init?(_ pod: CoreV1.Pod) {
+        let (metadata, spec, status) = (pod.metadata, pod.spec, pod.status)
+        guard !spec.hostNetwork, status.phase != "Succeeded", status.phase != "Failed" else { return nil }
+        self.uid = metadata.annotations["kubernetes.io/config.mirror"] ?? metadata.uid
+        self.nodeName = spec.nodeName
+        self.address = ([status.podIP] + status.podIPs.map(\.ip)).lazy.compactMap { IPAddress($0)?.ipv4Number }.first
+        let isReady = status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        self.standing = metadata.deletionTimestamp != nil ? .terminating : isReady ? .ready : .unready
+        self.identity = Identity(namespace: metadata.namespace, labels: metadata.labels)
+        let sidecars = spec.initContainers.filter { $0.restartPolicy == "Always" }
+        for port in (spec.containers + sidecars).flatMap(\.ports) where !port.name.isEmpty {
+            guard let transport = PolicyPorts.Transport(api: port.protocol) else { continue }
+            let name = PolicyPorts.Name(transport: transport, text: port.name)
+            self.identity.ports[name, default: []].append(Int(port.containerPort))
+        }
+    }
+}
