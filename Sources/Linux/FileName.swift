@@ -2,7 +2,7 @@ internal import Glibc
 
 /// A name in a directory as the disk has it. It may be any bytes, while `String` would put U+FFFD for those that are
 /// not UTF-8, which names another file or none.
-struct FileName {
+package struct FileName {
     /// With the zero at its end.
     let bytes: [CChar]
 
@@ -16,7 +16,7 @@ struct FileName {
     var text: String { String(decoding: self.bytes.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self) }
 
     /// The names in a directory, without `.` and `..`, in no order.
-    static func all(in directory: Descriptor) throws(SyscallError) -> [FileName] {
+    package static func all(in directory: Descriptor) throws(SyscallError) -> [FileName] {
         try Self.all(in: "/proc/self/fd/\(directory.number)")
     }
 
@@ -44,7 +44,7 @@ struct FileName {
 
 extension Descriptor {
     /// openat(2), always close-on-exec, of a file that is there.
-    convenience init(in directory: Descriptor, name: FileName, _ flags: OpenFlags) throws(SyscallError) {
+    package convenience init(in directory: Descriptor, name: FileName, _ flags: OpenFlags) throws(SyscallError) {
         let number = retried { Glibc.openat(directory.number, name.bytes, flags.rawValue | O_CLOEXEC) }
         guard number >= 0 else { throw SyscallError(call: "openat", object: name.text, errno: Glibc.errno) }
         self.init(takingOwnership: number)

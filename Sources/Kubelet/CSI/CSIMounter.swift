@@ -31,9 +31,11 @@ struct CSIMounter: Sendable {
     func mount(_ volume: CSIVolume, for pod: CoreV1.Pod, tokens: TokenSource) async throws -> Place {
         let paths = CSIPaths(root: self.root)
         let target = paths.target(volume, pod: pod.metadata.uid)
+        // There until the files are the group's: after a failure or a crash on the way, the setup is repeated.
+        let unfinished = "\(paths.directory(volume, pod: pod.metadata.uid))/ownership-pending"
         let system = self.system
         let isMounted = try await FileThreads.run {
-            try system.mountTable().entries.contains { $0.target == target }
+            try system.mountTable().entries.contains { $0.target == target } && !Files.exists(unfinished)
         }
         let description = try await self.cluster.csiDriver(volume.driver)
         let place = Place(path: target, isRepublished: description?.spec.requiresRepublish ?? false)
@@ -58,6 +60,8 @@ struct CSIMounter: Sendable {
                 if !staging.isEmpty { try Files.makeDirectories(staging, mode: 0o750) }
             }
             let group = self.group(of: volume, for: pod, description)
+            let changesOwnership = group != nil && !isMounted && !volume.isBlock && !driver.can(.volumeMountGroup)
+            if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
             if !staging.isEmpty, !isMounted {
                 try await self.stage(volume, at: staging, on: driver, context: context, group: group)
             }
@@ -70,13 +74,16 @@ struct CSIMounter: Sendable {
                 context: context,
                 group: group
             )
-            if let group, !isMounted, !volume.isBlock, !driver.can(.volumeMountGroup) {
+            if let group, changesOwnership {
                 let ownership = VolumeOwnership(
                     group: UInt32(clamping: group),
                     isReadOnly: volume.isReadOnly,
                     onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == "OnRootMismatch"
                 )
-                try await FileThreads.run { try ownership.apply(to: target) }
+                try await FileThreads.run {
+                    try ownership.apply(to: target)
+                    try Files.remove(unfinished)
+                }
             }
             return place
         }

@@ -11,7 +11,7 @@ struct VolumeOwnership: Sendable {
     func apply(to path: String) throws(SyscallError) {
         let root = try Descriptor(path: path, Self.flags)
         if self.onlyOnMismatch, try self.isRight(root) { return }
-        try self.walk(root)
+        try self.walk(root, depth: 0)
     }
 
     /// No name on the way is followed where a link could lead elsewhere: pods may write in here meanwhile.
@@ -20,24 +20,29 @@ struct VolumeOwnership: Sendable {
     /// AT_EMPTY_PATH, which Glibc's module does not show: the descriptor itself is meant.
     private static let emptyPath: Int32 = 0x1000
 
-    private func walk(_ place: Descriptor) throws(SyscallError) {
-        if try self.change(place) {
-            for name in try Files.names(in: "/proc/self/fd/\(place.number)") {
-                try self.walk(Descriptor(in: place, name: name, Self.flags))
+    /// Each level holds a descriptor and a stack frame, and a pod can make any number of levels.
+    private static let depthMax = 512
+
+    /// A directory comes after its content, so that a root which is right means that all is.
+    private func walk(_ place: Descriptor, depth: Int) throws(SyscallError) {
+        let status = try Self.status(place)
+        let kind = status.st_mode & S_IFMT
+        for name in kind == S_IFDIR ? try FileName.all(in: place) : [] {
+            guard depth < Self.depthMax else {
+                let object = "a directory that is more than \(Self.depthMax) deep"
+                throw SyscallError(call: "apply fsGroup to", object: object, errno: ENAMETOOLONG)
+            }
+            do {
+                try self.walk(Descriptor(in: place, name: name, Self.flags), depth: depth + 1)
+            } catch {
+                // Another pod may have deleted it meanwhile.
+                guard error.errno == ENOENT else { throw error }
             }
         }
-    }
-
-    /// - Returns: whether it is a directory.
-    private func change(_ place: Descriptor) throws(SyscallError) -> Bool {
-        let status = try Self.status(place)
         guard fchownat(place.number, "", status.st_uid, self.group, Self.emptyPath) == 0 else {
             throw SyscallError(call: "fchownat", object: place.path ?? "", errno: Glibc.errno)
         }
-        let kind = status.st_mode & S_IFMT
-        guard kind != S_IFLNK else { return false }
-        try Files.setMode("/proc/self/fd/\(place.number)", self.mode(status.st_mode))
-        return kind == S_IFDIR
+        if kind != S_IFLNK { try Files.setMode("/proc/self/fd/\(place.number)", self.mode(status.st_mode)) }
     }
 
     private func mode(_ mode: mode_t) -> mode_t {

@@ -108,6 +108,22 @@ struct CSIVolumeTests {
 
     // MARK: The group
 
+    @Test(.enabled(if: getuid() == 0, "needs root")) func noNameOrDepthLeavesOwnershipHalfDone() throws {
+        try Scratch.with { scratch in
+            let latin = Array("\(scratch)/caf".utf8CString.dropLast()) + [CChar(bitPattern: 0xE9), 0]
+            close(creat(latin, 0o600))
+            var status = stat()
+            try VolumeOwnership(group: 2000, isReadOnly: false, onlyOnMismatch: true).apply(to: scratch)
+            #expect(lstat(latin, &status) == 0 && status.st_gid == 2000)
+            unlink(latin)
+            try Files.makeDirectories(scratch + String(repeating: "/d", count: 600))
+            #expect(throws: SyscallError.self) {
+                try VolumeOwnership(group: 3000, isReadOnly: false, onlyOnMismatch: true).apply(to: scratch)
+            }
+            #expect(lstat(scratch, &status) == 0 && status.st_gid == 2000)
+        }
+    }
+
     @Test(.enabled(if: getuid() == 0, "needs root")) func filesAreGivenToTheGroup() throws {
         try Scratch.with { scratch in
             let outside = "\(scratch)/outside"
