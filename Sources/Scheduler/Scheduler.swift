@@ -277,15 +277,17 @@ package final class Scheduler: Sendable {
     }
 
     private func write(_ writes: [ClaimPlan.Write], for pod: ScheduledPod) async {
-        do {
-            for write in writes {
+        for (place, write) in writes.enumerated() {
+            do {
                 switch write {
                 case .claim(let claim): try await self.configuration.client.update(claim)
                 case .volume(let volume): try await self.configuration.client.update(volume)
                 }
+            } catch {
+                return self.update {
+                    $0.volumeWritesFailed(Array(writes[place...]), for: pod, error: "\(error)", now: $1)
+                }
             }
-        } catch {
-            self.update { $0.volumeWriteFailed(for: pod, error: "\(error)", now: $1) }
         }
     }
 

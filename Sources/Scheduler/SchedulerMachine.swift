@@ -13,7 +13,7 @@ struct SchedulerMachine: ~Copyable {
     enum Step: Sendable {
         /// Answered by the pod's change, or by `bindingFailed`.
         case bind(ScheduledPod, node: String)
-        /// Answered by the changes of claims and volumes, or by `volumeWriteFailed`.
+        /// Answered by the changes of claims and volumes, or by `volumeWritesFailed`.
         case bindVolumes(ScheduledPod, [ClaimPlan.Write])
         /// Answered by `didReserveClaims`.
         case reserveClaims(ScheduledPod, node: String, [ClaimReservation])
@@ -61,12 +61,12 @@ struct SchedulerMachine: ~Copyable {
         if isReplaced || hasEnded { self.remove(pod.key) }
         guard !hasEnded else { return }
         guard node.isEmpty else { return self.place(pod, on: node) }
-        if status.nominatedNodeName != (isReplaced ? "" : old?.status.nominatedNodeName ?? "") {
-            self.cluster.nominate(pod, to: status.nominatedNodeName)
-        }
         guard !pod.traits.isTerminating else { return self.remove(pod.key) }
         guard let profile = self.profile(of: pod), !profile.obeysGates || pod.pod.spec.schedulingGates.isEmpty else {
             return
+        }
+        if status.nominatedNodeName != (isReplaced ? "" : old?.status.nominatedNodeName ?? "") {
+            self.nominate(pod, to: status.nominatedNodeName)
         }
         // PreEnqueue: claims that are being made from templates are no reason for a failed attempt.
         if pod.hasResourceClaims, self.settings.allocatesDevices,
@@ -134,6 +134,13 @@ struct SchedulerMachine: ~Copyable {
         self.cluster.budgets[key] = budget
     }
 
+    /// Room that was kept for the pod elsewhere is free again.
+    private mutating func nominate(_ pod: ScheduledPod, to node: String) {
+        let former = self.cluster.nomination(of: pod.key)
+        self.cluster.nominate(pod, to: node)
+        if former ?? node != node { self.wake(.podGone(pod)) }
+    }
+
     private mutating func wake(_ event: ClusterEvent) {
         self.queue.wake(event, namespaces: self.cluster.index.namespaces)
     }
@@ -160,7 +167,8 @@ struct SchedulerMachine: ~Copyable {
                     self.decide(pod, verdict: nil, now: now)
                     continue
                 }
-                self.extenderLine.append(pod)
+                let ahead = self.extenderLine.dropFirst().lastIndex { $0.priority >= pod.priority } ?? 0
+                self.extenderLine.insert(pod, at: min(ahead + 1, self.extenderLine.count))
                 if self.extenderLine.count == 1 { self.consultExtenders(now: now) }
             }
         }
@@ -199,8 +207,13 @@ struct SchedulerMachine: ~Copyable {
         self.cluster.place(pod, on: name, isAssumed: true)
         if nominated ?? name != name { self.wake(.podGone(pod)) }
         guard !plans.isEmpty else { return self.bind(pod, to: name) }
+        // A clone or a restored snapshot may come to lie where its source is. The pod's other volumes follow after that.
+        let copies = plans.filter { $0.volume == nil && $0.claim.spec.dataSource != nil }
+        let isPartial = !copies.isEmpty && copies.count < plans.count
+        if isPartial { plans = copies }
         let writes = plans.compactMap { $0.assume(on: name, in: &self.cluster.volumes) }
-        self.preBindings.add(.init(pod: pod, node: name, plans: plans, deadline: now + input.profile.bindTimeout))
+        let deadline = now + input.profile.bindTimeout
+        self.preBindings.add(.init(pod: pod, node: name, plans: plans, isPartial: isPartial, deadline: deadline))
         self.due.append(.bindVolumes(pod, writes))
     }
 
@@ -208,14 +221,11 @@ struct SchedulerMachine: ~Copyable {
         if let claim = diagnosis.deallocation { self.due.append(.deallocate(claim)) }
         if case .candidates(let all) = diagnosis.preemption, let best = PreemptionCandidate.best(of: all) {
             let outdone = self.cluster.outdone(by: pod, on: best.node)
-            self.cluster.nominate(pod, to: best.node)
+            self.nominate(pod, to: best.node)
             return self.due.append(.preempt(pod, best, outdone: outdone, diagnosis))
         }
         let keepsNomination = if case .refused(_, let keeps) = diagnosis.preemption { keeps } else { true }
-        if !keepsNomination, self.cluster.nomination(of: pod.key) != nil {
-            self.cluster.nominate(pod, to: "")
-            self.wake(.podGone(pod))
-        }
+        if !keepsNomination { self.nominate(pod, to: "") }
         self.queue.unschedulable(pod.key, plugins: diagnosis.plugins, now: now)
         self.due.append(.report(pod, message: diagnosis.message, withdrawsNomination: !keepsNomination))
     }
@@ -226,7 +236,11 @@ struct SchedulerMachine: ~Copyable {
     private mutating func consultExtenders(now: Instant) {
         while let first = self.extenderLine.first {
             if let pod = self.queued(first) {
-                let nodes = self.cycle(for: pod).search().compactMap { self.cluster.nodes[$0].node }
+                // They may refuse the nominated node, and must then have seen the others.
+                let cycle = self.cycle(for: pod)
+                let nodes = Set(cycle.feasibleNominated() + cycle.search()).sorted().compactMap {
+                    self.cluster.nodes[$0].node
+                }
                 if !nodes.isEmpty { return self.due.append(.consultExtenders(pod, nodes: nodes)) }
                 self.decide(pod, verdict: nil, now: now)
             }
@@ -259,13 +273,17 @@ struct SchedulerMachine: ~Copyable {
         for case .failed(let reason) in progress { return self.failPreBinding(entry, reason: reason, now: now) }
         guard !progress.contains(.pending) else { return }
         self.preBindings.remove(entry.pod.key)
-        self.bind(entry.pod, to: entry.node)
+        guard entry.isPartial else { return self.bind(entry.pod, to: entry.node) }
+        self.forget(entry.pod)
+        if let pod = self.queued(entry.pod) { self.retry(pod, now: now) }
     }
 
-    mutating func volumeWriteFailed(for pod: ScheduledPod, error: String, now: Instant) {
-        guard let entry = self.preBindings[pod.key], entry.pod === pod else { return }
-        for plan in entry.plans { plan.revert(in: &self.cluster.volumes) }
-        self.failPreBinding(entry, reason: error, now: now)
+    /// - Parameter writes: the one that failed, and those that were to follow it.
+    mutating func volumeWritesFailed(_ writes: [ClaimPlan.Write], for pod: ScheduledPod, error: String, now: Instant) {
+        for write in writes { write.revert(in: &self.cluster.volumes) }
+        if let entry = self.preBindings[pod.key], entry.pod === pod {
+            self.failPreBinding(entry, reason: error, now: now)
+        }
         // Others may wait for the same claims, or for a volume that is free again.
         self.storageChanged(now: now) { _ in }
     }
@@ -332,10 +350,14 @@ struct SchedulerMachine: ~Copyable {
         // The watch may have told by now that the pod is bound after all, or gone.
         guard self.cluster.isAssumed(pod) else { return }
         guard let message else { return self.remove(pod.key) }
-        self.cluster.removePod(pod.key)
-        self.unreserveClaims(of: pod.key)
+        self.forget(pod)
         self.fail(pod, message: message, now: now)
-        self.wake(.podGone(pod))
+    }
+
+    private mutating func forget(_ assumed: ScheduledPod) {
+        self.cluster.removePod(assumed.key)
+        self.unreserveClaims(of: assumed.key)
+        self.wake(.podGone(assumed))
     }
 
     /// The victims are being deleted, and the pod waits for their end.
@@ -355,7 +377,7 @@ struct SchedulerMachine: ~Copyable {
     }
 
     private mutating func retry(_ pod: ScheduledPod, now: Instant) {
-        self.cluster.nominate(pod, to: pod.pod.status.nominatedNodeName)
+        self.nominate(pod, to: pod.pod.status.nominatedNodeName)
         self.queue.failed(pod.key, now: now)
     }
 

@@ -63,21 +63,30 @@ struct SchedulingCycle {
     ///   - verdict: the extenders' answer about nodes that were feasible when they were asked.
     ///   - random: chooses between nodes that are equally good.
     func run(with verdict: ExtenderVerdict? = nil, random: inout SeededGenerator) -> Outcome {
-        var nodes = verdict?.feasible.compactMap { self.cluster.node($0)?.slot } ?? self.search()
-        if verdict != nil { self.removeInfeasible(from: &nodes) }
+        var nodes = self.feasibleNominated()
+        if let verdict {
+            var passed = verdict.feasible.compactMap { self.cluster.node($0)?.slot }
+            self.removeInfeasible(from: &passed)
+            if !nodes.contains(where: passed.contains) { nodes = passed }
+        } else if nodes.isEmpty {
+            nodes = self.search()
+        }
         guard !nodes.isEmpty else { return .unschedulable(self.diagnose(verdict, random: &random)) }
         return .node(self.cluster.nodes[self.best(of: nodes, verdict, random: &random)].name)
     }
 
     // MARK: Filtering
 
-    /// Enough feasible nodes to choose from (`percentageOfNodesToScore`), or the one where room was made for the pod.
+    /// The node where room was made for the pod, if there is one and it will do.
+    func feasibleNominated() -> [NodeSlot] {
+        guard self.cluster.hasNominations, let name = self.cluster.nomination(of: self.input.pod.key) else { return [] }
+        var nodes = self.cluster.node(name).map { [$0.slot] } ?? []
+        self.removeInfeasible(from: &nodes)
+        return nodes
+    }
+
+    /// Enough feasible nodes to choose from (`percentageOfNodesToScore`).
     func search() -> [NodeSlot] {
-        if self.cluster.hasNominations, let name = self.cluster.nomination(of: self.input.pod.key) {
-            var nominated = self.cluster.node(name).map { [$0.slot] } ?? []
-            self.removeInfeasible(from: &nominated)
-            if !nominated.isEmpty { return nominated }
-        }
         let order = self.named ?? self.cluster.order
         let wanted = self.feasibleWanted(of: order.count)
         var (feasible, seen) = ([NodeSlot](), 0)

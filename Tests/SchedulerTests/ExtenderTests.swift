@@ -22,7 +22,9 @@ struct ExtenderTests {
             case "/x/not-first":
                 let items = JSONValue.array(Array(json["Nodes"]?["items"]?.array?.dropFirst() ?? []))
                 answer = ["nodes": ["items": items], "FailedNodes": ["n1": "too old"]]
-            case "/x/names": answer = ["NodeNames": .array((json["NodeNames"]?.array ?? []) + ["unasked"])]
+            case "/x/names": answer = ["NodeNames": json["NodeNames"] ?? .null]
+            case "/x/invent": answer = ["Nodes": ["items": [["metadata": ["name": "unasked"]]]]]
+            case "/x/list": answer = [1]
             case "/x/like-n3": answer = [["Host": "n3", "Score": 7]]
             case "/x/only-n2":
                 answer = ["NodeNameToMetaVictims": ["n2": json["NodeNameToMetaVictims"]?["n2"] ?? .null]]
@@ -32,7 +34,8 @@ struct ExtenderTests {
             default: break
             }
             try? await response.respond(
-                status: answer == nil ? 404 : 200,
+                // Most extenders know no other version.
+                status: answer == nil || request.version == .http2 ? 404 : 200,
                 headers: [:],
                 body: ByteBuffer(bytes: answer?.encoded ?? [])
             )
@@ -76,6 +79,7 @@ struct ExtenderTests {
 
     @Test(arguments: [
         ("hang, httpTimeout: 10ms", "Post \"http://"), ("missing, httpTimeout: 1m", "failed missing with"),
+        ("invent, httpTimeout: 1m", "extender \"http://"), ("list, httpTimeout: 1m", "the extender's answer"),
     ])
     func aFailureIsThePodsError(verb: String, start: String) async throws {
         try await self.with("filterVerb: \(verb)") { extenders in

@@ -114,8 +114,8 @@ private struct SchedulerDriver: ~Copyable {
         case (.bindVolumes(_, let writes), true):
             for case .claim(let claim) in writes { self.set(claim) }
             for case .volume(let volume) in writes { self.set(volume) }
-        case (.bindVolumes(let pod, _), false):
-            self.machine.volumeWriteFailed(for: pod, error: "refused", now: self.now)
+        case (.bindVolumes(let pod, let writes), false):
+            self.machine.volumeWritesFailed(writes, for: pod, error: "refused", now: self.now)
         case (.consultExtenders(_, let asked), true):
             let rejections = asked.map { ($0.metadata.name, Rejection("not here", isFinal: false)) }
             let verdict = ExtenderVerdict(feasible: nodes, rejections: Dictionary(uniqueKeysWithValues: rejections))

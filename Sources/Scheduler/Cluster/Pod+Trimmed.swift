@@ -24,7 +24,7 @@ extension CoreV1.Pod {
                 }
             }
             pod.status = CoreV1.PodStatus {
-                ($0.phase, $0.startTime) = (status.phase, status.startTime)
+                ($0.phase, $0.startTime, $0.resize) = (status.phase, status.startTime, status.resize)
                 if PreemptionCondition.isSet(on: self) { $0.conditions = status.conditions }
                 $0.containerStatuses = status.containerStatuses.filter { $0.resources != nil }
             }

@@ -41,12 +41,19 @@ struct PodDemand: Hashable, Sendable {
     init(_ pod: CoreV1.Pod) {
         let spec = pod.spec
         let containers = spec.containers
-        // While a container is being resized, its node has to hold the old size and the new.
-        let statuses = pod.status.containerStatuses
+        let (statuses, isInfeasible) = (pod.status.containerStatuses, pod.status.resize == "Infeasible")
         let running = containers.map { container in
-            Requests(container, applied: statuses.first { $0.name == container.name }?.resources)
+            guard let applied = statuses.first(where: { $0.name == container.name })?.resources?.requests else {
+                return Requests(container)
+            }
+            // While a container is being resized, its node has to hold the old size and the new, unless it never can.
+            var resized = container
+            resized.resources.requests =
+                isInfeasible
+                ? applied : applied.merging(container.resources.requests) { $0.amount < $1.amount ? $1 : $0 }
+            return Requests(resized)
         }
-        let initial = spec.initContainers.map { Requests($0, applied: nil) }
+        let initial = spec.initContainers.map(Requests.init)
         let overhead = ResourceAmounts(spec.overhead)
         var requests = Self.sum(of: \.plain, initial: initial, running: running) + overhead
         requests.standard.pods = 1
@@ -68,10 +75,9 @@ struct PodDemand: Hashable, Sendable {
         var scored: ResourceAmounts
         var isSidecar: Bool
 
-        init(_ container: CoreV1.Container, applied: CoreV1.ResourceRequirements?) {
+        init(_ container: CoreV1.Container) {
             let list = container.resources.requests
             self.plain = ResourceAmounts(list)
-            if let applied { self.plain = self.plain.atLeast(ResourceAmounts(applied.requests)) }
             self.scored = self.plain
             if list["cpu"] == nil { self.scored.standard.milliCPU = PodDemand.assumedMilliCPU }
             if list["memory"] == nil { self.scored.standard.memoryBytes = PodDemand.assumedMemoryBytes }

@@ -16,6 +16,8 @@ struct ExtenderVerdict: Sendable {
 
 /// An extender's failure, or its own word about an error.
 struct ExtenderError: Error, CustomStringConvertible {
+    static let malformed = ExtenderError(description: "the extender's answer does not have the shape of its type")
+
     let description: String
 }
 
@@ -68,9 +70,14 @@ struct Extenders: Sendable {
                 rejections[member.key] = Rejection(member.value.string ?? "", isFinal: isFinal)
             }
         }
-        let named = extender.isNodeCacheCapable ? answer[folded: "nodenames"]?.array : nil
-        let names = named ?? answer[folded: "nodes"]?["items"]?.array?.compactMap { $0["metadata"]?["name"] } ?? []
-        let passed = Set(names.compactMap(\.string))
+        let named = extender.isNodeCacheCapable ? answer[folded: "nodenames"] : nil
+        let list = named ?? answer[folded: "nodes"]?[folded: "items"] ?? []
+        guard let elements = list.array else { throw ExtenderError.malformed }
+        let passed = Set(elements.map { ($0["metadata"]?["name"] ?? $0).string ?? "" })
+        if let unknown = passed.subtracting(nodes.map(\.metadata.name)).min() {
+            let claim = "extender \"\(extender.urlPrefix)\" claims a filtered node \"\(unknown)\""
+            throw ExtenderError(description: "\(claim) which is not found in the input node list")
+        }
         return nodes.filter { passed.contains($0.metadata.name) }
     }
 
@@ -130,8 +137,15 @@ extension Extenders {
 
     /// Runs `body` with extenders that are called over HTTP.
     static func with(_ all: [ExtenderSettings], logger: Logger, _ body: (Extenders) async throws -> Void) async throws {
+        var options = HTTPClientOptions()
+        options.version = .negotiated
         let clients = try all.map {
-            try HTTPClient(endpoint: .tcp(host: $0.url.host, port: $0.url.port), tls: $0.tls, logger: logger)
+            try HTTPClient(
+                endpoint: .tcp(host: $0.url.host, port: $0.url.port),
+                tls: $0.tls,
+                options: options,
+                logger: logger
+            )
         }
         let extenders = Extenders(all: all) { number, verb, arguments throws(ExtenderError) in
             try await Self.post(arguments, to: verb, of: all[number], by: clients[number])
@@ -191,18 +205,21 @@ extension ExtenderSettings {
             }
             return (candidate.node, ["Pods": .array(pods), "NumPDBViolations": .integer(Int64(candidate.violations))])
         }
-        let field = self.isNodeCacheCapable ? "NodeNameToMetaVictims" : "NodeNameToVictims"
-        return .object(JSONObject([("Pod", pod.pod.underlying.jsonValue), (field, .object(JSONObject(byNode)))]))
+        let (json, victims) = (pod.pod.underlying.jsonValue, JSONValue.object(JSONObject(byNode)))
+        return self.isNodeCacheCapable
+            ? ["Pod": json, "NodeNameToVictims": nil, "NodeNameToMetaVictims": victims]
+            : ["Pod": json, "NodeNameToVictims": victims, "NodeNameToMetaVictims": nil]
     }
 }
 
 extension JSONValue {
-    /// A field in any case, as Go's decoder finds it.
+    /// A field that is not null, in any case, as Go's decoder finds it.
     fileprivate subscript(folded name: String) -> JSONValue? {
-        self.object?.members.last { $0.key.lowercased() == name }?.value
+        self.object?.members.last { $0.key.lowercased() == name && $0.value != .null }?.value
     }
 
     fileprivate func unlessError() throws(ExtenderError) -> JSONValue {
+        guard self.object != nil else { throw .malformed }
         guard let text = self[folded: "error"]?.string, !text.isEmpty else { return self }
         throw ExtenderError(description: text)
     }

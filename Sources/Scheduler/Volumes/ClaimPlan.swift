@@ -8,6 +8,20 @@ struct ClaimPlan: Sendable {
     enum Write: Sendable {
         case claim(CoreV1.PersistentVolumeClaim)
         case volume(CoreV1.PersistentVolume)
+
+        /// Takes back what was assumed, unless the API server has told of a newer version.
+        func revert(in state: inout VolumeState) {
+            switch self {
+            case .claim(var claim):
+                guard state.claims[ObjectKey(claim.metadata)] == claim else { return }
+                claim.metadata.annotations[VolumeAnnotation.selectedNode] = nil
+                state.set(claim, ObjectKey(claim.metadata))
+            case .volume(var volume):
+                guard state.volumes[volume.metadata.name] == volume else { return }
+                volume.spec.claimRef = nil
+                state.set(volume, named: volume.metadata.name)
+            }
+        }
     }
 
     /// The state of a plan whose write is under way or done.
@@ -37,19 +51,6 @@ struct ClaimPlan: Sendable {
         volume.metadata.annotations[VolumeAnnotation.boundByController] = "yes"
         state.set(volume, named: volume.metadata.name)
         return .volume(volume)
-    }
-
-    /// Takes back what was assumed, unless the API server has told of a newer version.
-    func revert(in state: inout VolumeState) {
-        guard let volume else {
-            let isAssumed = state.claims[self.key]?.metadata.resourceVersion == self.claim.metadata.resourceVersion
-            if isAssumed { state.set(self.claim, self.key) }
-            return
-        }
-        let name = volume.metadata.name
-        if state.volumes[name]?.metadata.resourceVersion == volume.metadata.resourceVersion {
-            state.set(volume, named: name)
-        }
     }
 
     func progress(on node: NodeState, in state: VolumeState) -> Progress {

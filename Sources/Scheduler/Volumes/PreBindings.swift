@@ -8,6 +8,8 @@ struct PreBindings {
         let pod: ScheduledPod
         let node: String
         let plans: [ClaimPlan]
+        /// True if the pod has more claims, for which it is scheduled anew after these.
+        let isPartial: Bool
         let deadline: Instant
     }
 
