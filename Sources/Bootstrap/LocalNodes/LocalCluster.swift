@@ -118,6 +118,15 @@ struct LocalCluster: Sendable {
         try await Self.run(node)
     }
 
+    /// Gives the pods of all nodes that are on their stop signal and grace period.
+    func stopPods() async throws {
+        try await Self.each(self.nodes.filter { $0.holder != nil && $0.isSetUp }) { node in
+            // One that is paused could not.
+            try await node.powerOn()
+            _ = try await node.martlet(["stop", "--all", "--data-dir", node.options.dataDirectory])
+        }
+    }
+
     /// Powers all nodes off, and removes their bridge.
     func stop() async throws {
         for node in self.nodes { try await node.powerOff() }
@@ -138,6 +147,13 @@ struct LocalCluster: Sendable {
         guard shape == self.shape else {
             let flags = SavedFlags.arguments(shape.flags).joined(separator: " ")
             throw BootstrapError(.badOption, "the cluster has \(flags), and only workers can be added to it")
+        }
+        // Nodes that exist start with the flags that they were set up with.
+        let arguments = CommandLine.arguments.filter { $0.prefix { $0 != "=" } != "--nodes" }
+        let changed = RunningCluster.differences(asked: self.options.flags, running: before.flags, arguments: arguments)
+        guard changed.isEmpty else {
+            let remedy = "`martlet reset` deletes it for good, to make another"
+            throw BootstrapError(.badOption, "in this cluster \(changed.joined(separator: "; ")): \(remedy)")
         }
     }
 

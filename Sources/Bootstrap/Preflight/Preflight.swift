@@ -53,6 +53,11 @@ struct Preflight {
         guard !self.options.isWorker else { return }
         try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
         _ = try SchedulerSettings(self.options)
+        // Services, certificates and running pods have addresses of the old range.
+        let range = DirectoryMarker.read(in: self.options.dataDirectory)?.flags["--service-cidr"]
+        if let range, range != self.options.serviceRange.description, Files.exists(ClusterLayout(self.options).store) {
+            throw BootstrapError(.badOption, "this cluster was made with --service-cidr \(range): add that flag")
+        }
     }
 
     /// The checks of a machine that is about to become a node of several; a later start does without them.

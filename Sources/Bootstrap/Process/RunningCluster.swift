@@ -55,11 +55,11 @@ struct RunningCluster {
     /// One line for each flag of the command line that a running cluster has another value of.
     static func differences(asked: [String: String], running: [String: String], arguments: [String]) -> [String] {
         let given = Set(arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
-        return asked.keys.sorted().compactMap { name in
-            guard given.contains(name[...]), let own = running[name], let wanted = asked[name], own != wanted else {
-                return nil
-            }
-            return "\(name) is \(own.isEmpty ? "not set" : own), not \(wanted)"
+        // Some flags are there only when they differ from their defaults.
+        return Set(asked.keys).union(running.keys).sorted().compactMap { name in
+            let (own, wanted) = (running[name] ?? "", asked[name] ?? "")
+            guard given.contains(name[...]), !running.isEmpty, own != wanted else { return nil }
+            return "\(name) is \(own.isEmpty ? "not set" : own), not \(wanted.isEmpty ? "the default" : wanted)"
         }
     }
 

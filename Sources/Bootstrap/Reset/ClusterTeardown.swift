@@ -16,6 +16,9 @@ struct ClusterTeardown {
     /// `martlet stop`: the data stay.
     func stop(includingPods: Bool) async throws {
         let layout = ClusterLayout(self.options)
+        if let cluster = self.localCluster {
+            try await self.console.step("pods of the nodes") { try await cluster.stopPods() }
+        }
         try await self.endProcesses(layout)
         guard includingPods || self.localCluster != nil else {
             return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")

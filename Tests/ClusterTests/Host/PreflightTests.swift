@@ -65,6 +65,15 @@ struct PreflightTests {
         )
     }
 
+    @Test func aFlagThatIsLeftOutAtItsDefaultIsComparedToo() {
+        let (plain, more) = (["--dns-port": "1"], ["--dns-port": "1", "--local-volumes": "false"])
+        let arguments = ["up", "--local-volumes"]
+        let lines = [(plain, more), (more, plain)].flatMap {
+            RunningCluster.differences(asked: $0, running: $1, arguments: arguments)
+        }
+        #expect(lines == ["--local-volumes is false, not the default", "--local-volumes is not set, not false"])
+    }
+
     /// A new flag must not be passed over where a cluster runs already.
     @Test func everyFlagOfAClusterIsCompared() throws {
         let help = UpCommand.helpMessage(includeHidden: true)
