@@ -78,7 +78,7 @@ private struct Dice {
             metadata: {name: \(name), labels: {host: \(name)\(zone)}}
             spec: {taints: \(taints), unschedulable: \(self.chance(10))}
             status:
-              allocatable: {cpu: "\(self.pick([2, 4]))", pods: "\(self.pick([2, 9]))", a.b/c: "\(self.pick([0, 2]))"}}
+              allocatable: {cpu: "\(self.pick([2, 4]))", pods: "\(self.pick([2, 9]))", a.b/c: "\(self.pick([0, 2]))"}
             """
         )
     }
