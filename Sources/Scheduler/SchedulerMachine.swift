@@ -207,7 +207,7 @@ struct SchedulerMachine: ~Copyable {
         self.cluster.place(pod, on: name, isAssumed: true)
         if nominated ?? name != name { self.wake(.podGone(pod)) }
         guard !plans.isEmpty else { return self.bind(pod, to: name) }
-        // A clone or a restored snapshot may come to lie where its source is. The pod's other volumes follow after that.
+        // A clone or a restored snapshot may come to lie where its source is, which the other volumes then follow.
         let copies = plans.filter { $0.volume == nil && $0.claim.spec.dataSource != nil }
         let isPartial = !copies.isEmpty && copies.count < plans.count
         if isPartial { plans = copies }
