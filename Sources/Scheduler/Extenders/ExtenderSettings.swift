@@ -29,7 +29,8 @@ struct ExtenderSettings: Sendable {
         ])
         // One without verbs only takes resources out of NodeResourcesFit's hands, and is never called.
         let isCalled = ["filter", "prioritize", "preempt", "bind"].contains { field[$0 + "Verb"].value != nil }
-        self.urlPrefix = isCalled || field["urlPrefix"].value != nil ? try field["urlPrefix"].name() : "http://localhost"
+        self.urlPrefix =
+            isCalled || field["urlPrefix"].value != nil ? try field["urlPrefix"].name() : "http://localhost"
         guard let url = try? ServerURL(self.urlPrefix) else {
             throw field["urlPrefix"].invalid("must be an http or https URL")
         }
