@@ -243,7 +243,7 @@ package final class Scheduler: Sendable {
     // MARK: Writing
 
     private func recorder(for pod: ScheduledPod) -> EventRecorder? {
-        self.recorders[pod.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName]
+        self.recorders[pod.profileName]
     }
 
     private func bind(_ pod: ScheduledPod, to node: String, _ extenders: Extenders) async {

@@ -146,7 +146,7 @@ struct SchedulerMachine: ~Copyable {
     }
 
     private func profile(of pod: ScheduledPod) -> SchedulingProfile? {
-        self.settings.profiles[pod.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName]
+        self.settings.profiles[pod.profileName]
     }
 
     // MARK: Decisions
@@ -203,9 +203,8 @@ struct SchedulerMachine: ~Copyable {
             let reservations = DynamicResourcesFilter.reservations(on: node, input)
             self.cluster.devices.assume(reservations, for: pod.key)
         }
-        let nominated = self.cluster.hasNominations ? self.cluster.nomination(of: pod.key) : nil
+        if self.cluster.hasNominations { self.nominate(pod, to: name) }
         self.cluster.place(pod, on: name, isAssumed: true)
-        if nominated ?? name != name { self.wake(.podGone(pod)) }
         guard !plans.isEmpty else { return self.bind(pod, to: name) }
         // A clone or a restored snapshot may come to lie where its source is, which the other volumes then follow.
         let copies = plans.filter { $0.volume == nil && $0.claim.spec.dataSource != nil }

@@ -4,6 +4,18 @@ internal import KubernetesClient
 internal import Logging
 
 extension KubernetesClient {
+    /// Runs `body`, and shuts the client down however that ends.
+    func shutdown<Result>(after body: () async throws -> Result) async throws -> Result {
+        do {
+            let result = try await body()
+            await self.shutdown()
+            return result
+        } catch {
+            await self.shutdown()
+            throw error
+        }
+    }
+
     /// Runs one step of a command with a client of its own, and within the time that a step may take.
     static func with<Result: Sendable>(
         _ configuration: ClientConfiguration,
@@ -11,14 +23,7 @@ extension KubernetesClient {
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
     ) async throws -> Result {
         let client = try KubernetesClient(configuration, logger: logger)
-        do {
-            let result = try await withStepTimeout("the control plane") { try await body(client) }
-            await client.shutdown()
-            return result
-        } catch {
-            await client.shutdown()
-            throw error
-        }
+        return try await client.shutdown { try await withStepTimeout("the control plane") { try await body(client) } }
     }
 
     /// The same with the server and the credentials of a kubeconfig.

@@ -31,6 +31,9 @@ final class ScheduledPod: Sendable {
     let claims: [Claim]
     let hasResourceClaims: Bool
 
+    /// The name of the profile that schedules it, and under which its events are reported.
+    var profileName: String { self.pod.spec.schedulerName.nonEmpty ?? SchedulingProfile.defaultName }
+
     init(_ pod: CoreV1.Pod) {
         let (metadata, spec) = (pod.metadata, pod.spec)
         let key = ObjectKey(metadata)

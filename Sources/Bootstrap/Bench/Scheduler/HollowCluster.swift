@@ -24,14 +24,9 @@ struct HollowCluster: Sendable {
     ) async throws -> Value {
         let configuration = try ClientConfiguration(ClientFlags.connection(kubeconfig), userAgent: "martlet-bench")
         let cluster = HollowCluster(client: try KubernetesClient(configuration, logger: logger), nodeCount: nodes)
-        do {
+        return try await cluster.client.shutdown {
             try await cluster.prepare()
-            let value = try await body(cluster)
-            await cluster.client.shutdown()
-            return value
-        } catch {
-            await cluster.client.shutdown()
-            throw error
+            return try await body(cluster)
         }
     }
 
