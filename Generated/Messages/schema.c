@@ -46,6 +46,7 @@
 #include "kubernetes/autoscaling/v2.pb-c.h"
 #include "kubernetes/batch/v1.pb-c.h"
 #include "kubernetes/certificates/v1.pb-c.h"
+#include "kubernetes/certificates/v1alpha1.pb-c.h"
 #include "kubernetes/coordination/v1.pb-c.h"
 #include "kubernetes/discovery/v1.pb-c.h"
 #include "kubernetes/events/v1.pb-c.h"
@@ -59,11 +60,12 @@
 #include "kubernetes/resource/v1beta1.pb-c.h"
 #include "kubernetes/scheduling/v1.pb-c.h"
 #include "kubernetes/storage/v1.pb-c.h"
+#include "kubernetes/storage/v1beta1.pb-c.h"
 #include "kubernetes/unstructured.pb-c.h"
 #include "store/peer.pb-c.h"
 #include "ttrpc/ttrpc.pb-c.h"
 
-static const martlet_message messages[1184];
+static const martlet_message messages[1189];
 
 static const martlet_field f1[] = {  // martlet.cloud.v1.GetProviderInfoResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name"},
@@ -7149,19 +7151,37 @@ static const martlet_field f1012[] = {  // k8s.io.api.certificates.v1.ExtraValue
 };
 static const uint16_t o1012[] = {0};
 
-static const martlet_field f1013[] = {  // k8s.io.api.coordination.v1.Lease
+static const martlet_field f1013[] = {  // k8s.io.api.certificates.v1alpha1.ClusterTrustBundle
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1015], .json = "spec", .description = "The holder and the times."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1015], .json = "spec", .description = "The trust anchors, and their signer."},
 };
 static const uint16_t o1013[] = {0, 1};
 
-static const martlet_field f1014[] = {  // k8s.io.api.coordination.v1.LeaseList
+static const martlet_field f1014[] = {  // k8s.io.api.certificates.v1alpha1.ClusterTrustBundleList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1013], .json = "items", .description = "The objects of the list."},
 };
 static const uint16_t o1014[] = {0, 1};
 
-static const martlet_field f1015[] = {  // k8s.io.api.coordination.v1.LeaseSpec
+static const martlet_field f1015[] = {  // k8s.io.api.certificates.v1alpha1.ClusterTrustBundleSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "signerName", .flags = MARTLET_OMIT_EMPTY, .json = "signerName", .description = "The signer, if any. Writing the bundle then takes the verb attest on it, and the bundle's name begins with the signer's, colons in place of slashes. It cannot be changed."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "trustBundle", .flags = MARTLET_REQUIRED, .json = "trustBundle", .description = "Certificates of authorities in PEM, each once and without headers."},
+};
+static const uint16_t o1015[] = {0, 1};
+
+static const martlet_field f1016[] = {  // k8s.io.api.coordination.v1.Lease
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1018], .json = "spec", .description = "The holder and the times."},
+};
+static const uint16_t o1016[] = {0, 1};
+
+static const martlet_field f1017[] = {  // k8s.io.api.coordination.v1.LeaseList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1016], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1017[] = {0, 1};
+
+static const martlet_field f1018[] = {  // k8s.io.api.coordination.v1.LeaseSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "holderIdentity", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "holderIdentity", .description = "Who holds the lease."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "leaseDurationSeconds", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "leaseDurationSeconds", .description = "How many seconds after renewTime others may take the lease."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "acquireTime", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[560], .json = "acquireTime", .description = "When the holder got the lease."},
@@ -7170,63 +7190,63 @@ static const martlet_field f1015[] = {  // k8s.io.api.coordination.v1.LeaseSpec
     {.number = 6, .type = PROTOBUF_C_TYPE_STRING, .name = "strategy", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "strategy", .enum_values = "OldestEmulationVersion", .feature_gate = "CoordinatedLeaderElection", .description = "How the holder is chosen. Only for coordinated elections."},
     {.number = 7, .type = PROTOBUF_C_TYPE_STRING, .name = "preferredHolder", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "preferredHolder", .feature_gate = "CoordinatedLeaderElection", .description = "Who shall get the lease next. Only along with strategy."},
 };
-static const uint16_t o1015[] = {0, 1, 2, 3, 4, 5, 6};
+static const uint16_t o1018[] = {0, 1, 2, 3, 4, 5, 6};
 
-static const martlet_field f1016[] = {  // k8s.io.api.discovery.v1.Endpoint
+static const martlet_field f1019[] = {  // k8s.io.api.discovery.v1.Endpoint
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "addresses", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "addresses", .list_type = "set", .description = "The endpoint's addresses; they are taken for the same. Only the first is used."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1017], .json = "conditions", .description = "How the endpoint is."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1020], .json = "conditions", .description = "How the endpoint is."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "hostname", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "hostname", .description = "The name of the endpoint in DNS."},
     {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "targetRef", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[777], .json = "targetRef", .description = "The object behind the endpoint, mostly a pod."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "deprecatedTopology", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "deprecatedTopology", .description = "No longer used."},
     {.number = 6, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeName", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "nodeName", .description = "The node that the endpoint is on."},
     {.number = 7, .type = PROTOBUF_C_TYPE_STRING, .name = "zone", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "zone", .description = "The zone that the endpoint is in."},
-    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "hints", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1018], .json = "hints", .description = "From where the endpoint should be used."},
+    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "hints", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1021], .json = "hints", .description = "From where the endpoint should be used."},
 };
-static const uint16_t o1016[] = {0, 1, 2, 3, 4, 5, 6, 7};
+static const uint16_t o1019[] = {0, 1, 2, 3, 4, 5, 6, 7};
 
-static const martlet_field f1017[] = {  // k8s.io.api.discovery.v1.EndpointConditions
+static const martlet_field f1020[] = {  // k8s.io.api.discovery.v1.EndpointConditions
     {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "ready", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "ready", .description = "Whether it can take traffic. Not so while it ends, unless the Service publishes addresses that are not ready."},
     {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "serving", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "serving", .description = "Whether it can take traffic, even while it ends."},
     {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "terminating", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "terminating", .description = "Whether it is ending."},
 };
-static const uint16_t o1017[] = {0, 1, 2};
+static const uint16_t o1020[] = {0, 1, 2};
 
-static const martlet_field f1018[] = {  // k8s.io.api.discovery.v1.EndpointHints
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "forZones", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1022], .json = "forZones", .list_type = "atomic", .description = "The zones."},
+static const martlet_field f1021[] = {  // k8s.io.api.discovery.v1.EndpointHints
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "forZones", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1025], .json = "forZones", .list_type = "atomic", .description = "The zones."},
 };
-static const uint16_t o1018[] = {0};
+static const uint16_t o1021[] = {0};
 
-static const martlet_field f1019[] = {  // k8s.io.api.discovery.v1.EndpointPort
+static const martlet_field f1022[] = {  // k8s.io.api.discovery.v1.EndpointPort
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "name", .description = "The port's name. It is that of the Service's port."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "protocol", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER | MARTLET_ENUM_CLOSED, .json = "protocol", .enum_values = "TCP|UDP|SCTP", .description = "TCP, the default, UDP or SCTP."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT32, .name = "port", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "port", .description = "The number of the port."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "appProtocol", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "appProtocol", .description = "The protocol spoken on the port, such as kubernetes.io/h2c."},
 };
-static const uint16_t o1019[] = {0, 1, 2, 3};
+static const uint16_t o1022[] = {0, 1, 2, 3};
 
-static const martlet_field f1020[] = {  // k8s.io.api.discovery.v1.EndpointSlice
+static const martlet_field f1023[] = {  // k8s.io.api.discovery.v1.EndpointSlice
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "endpoints", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1016], .json = "endpoints", .list_type = "atomic", .description = "The endpoints. At most 1000."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_REPEATED, .message = &messages[1019], .json = "ports", .list_type = "atomic", .description = "The ports, which each of the endpoints has."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "endpoints", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1019], .json = "endpoints", .list_type = "atomic", .description = "The endpoints. At most 1000."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_REPEATED, .message = &messages[1022], .json = "ports", .list_type = "atomic", .description = "The ports, which each of the endpoints has."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "addressType", .flags = MARTLET_REQUIRED | MARTLET_ENUM_CLOSED, .json = "addressType", .enum_values = "FQDN", .description = "IPv4, IPv6 or FQDN. It cannot be changed."},
 };
-static const uint16_t o1020[] = {0, 3, 1, 2};
+static const uint16_t o1023[] = {0, 3, 1, 2};
 
-static const martlet_field f1021[] = {  // k8s.io.api.discovery.v1.EndpointSliceList
+static const martlet_field f1024[] = {  // k8s.io.api.discovery.v1.EndpointSliceList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1020], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1023], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1021[] = {0, 1};
+static const uint16_t o1024[] = {0, 1};
 
-static const martlet_field f1022[] = {  // k8s.io.api.discovery.v1.ForZone
+static const martlet_field f1025[] = {  // k8s.io.api.discovery.v1.ForZone
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The zone's name."},
 };
-static const uint16_t o1022[] = {0};
+static const uint16_t o1025[] = {0};
 
-static const martlet_field f1023[] = {  // k8s.io.api.events.v1.Event
+static const martlet_field f1026[] = {  // k8s.io.api.events.v1.Event
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "eventTime", .flags = MARTLET_REQUIRED, .message = &messages[560], .json = "eventTime", .description = "When it was seen first."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "series", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1025], .json = "series", .description = "How often it has happened, while it goes on."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "series", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1028], .json = "series", .description = "How often it has happened, while it goes on."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "reportingController", .flags = MARTLET_OMIT_EMPTY, .json = "reportingController", .description = "The program that reports it, such as example.com/controller."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "reportingInstance", .flags = MARTLET_OMIT_EMPTY, .json = "reportingInstance", .description = "Which of the programs, such as a pod's name."},
     {.number = 6, .type = PROTOBUF_C_TYPE_STRING, .name = "action", .flags = MARTLET_OMIT_EMPTY, .json = "action", .description = "What was done or failed."},
@@ -7240,436 +7260,436 @@ static const martlet_field f1023[] = {  // k8s.io.api.events.v1.Event
     {.number = 14, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deprecatedLastTimestamp", .flags = MARTLET_OMIT_EMPTY, .message = &messages[574], .json = "deprecatedLastTimestamp", .description = "Only for events of the older form in the core group."},
     {.number = 15, .type = PROTOBUF_C_TYPE_INT32, .name = "deprecatedCount", .flags = MARTLET_OMIT_EMPTY, .json = "deprecatedCount", .description = "Only for events of the older form in the core group."},
 };
-static const uint16_t o1023[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
+static const uint16_t o1026[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
 
-static const martlet_field f1024[] = {  // k8s.io.api.events.v1.EventList
+static const martlet_field f1027[] = {  // k8s.io.api.events.v1.EventList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1023], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1026], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1024[] = {0, 1};
+static const uint16_t o1027[] = {0, 1};
 
-static const martlet_field f1025[] = {  // k8s.io.api.events.v1.EventSeries
+static const martlet_field f1028[] = {  // k8s.io.api.events.v1.EventSeries
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "count", .flags = MARTLET_REQUIRED, .json = "count", .description = "How many times it has happened."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "lastObservedTime", .flags = MARTLET_REQUIRED, .message = &messages[560], .json = "lastObservedTime", .description = "When it was seen last."},
 };
-static const uint16_t o1025[] = {0, 1};
+static const uint16_t o1028[] = {0, 1};
 
-static const martlet_field f1026[] = {  // k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
+static const martlet_field f1029[] = {  // k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "nominalConcurrencyShares", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "nominalConcurrencyShares", .description = "How large the level's share of the server is, against those of the others. 0 by default."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "lendablePercent", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "lendablePercent", .description = "How much of the share others may borrow, in percent. 0 by default."},
 };
-static const uint16_t o1026[] = {0, 1};
+static const uint16_t o1029[] = {0, 1};
 
-static const martlet_field f1027[] = {  // k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod
+static const martlet_field f1030[] = {  // k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_REQUIRED, .json = "type", .enum_values = "ByUser|ByNamespace", .description = "ByUser or ByNamespace."},
 };
-static const uint16_t o1027[] = {0};
+static const uint16_t o1030[] = {0};
 
-static const martlet_field f1028[] = {  // k8s.io.api.flowcontrol.v1.FlowSchema
+static const martlet_field f1031[] = {  // k8s.io.api.flowcontrol.v1.FlowSchema
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1031], .json = "spec", .description = "Which requests belong to it, and where they go."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1032], .json = "status", .description = "The state that was last observed. It is written by controllers; users only read it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1034], .json = "spec", .description = "Which requests belong to it, and where they go."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1035], .json = "status", .description = "The state that was last observed. It is written by controllers; users only read it."},
 };
-static const uint16_t o1028[] = {0, 1, 2};
+static const uint16_t o1031[] = {0, 1, 2};
 
-static const martlet_field f1029[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaCondition
+static const martlet_field f1032[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaCondition
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_OMIT_EMPTY, .json = "type", .description = "What the condition is about. There is at most one condition of each type."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "status", .flags = MARTLET_OMIT_EMPTY, .json = "status", .enum_values = "True|False|Unknown", .description = "Whether the condition holds: True, False or Unknown."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "lastTransitionTime", .flags = MARTLET_OMIT_EMPTY, .message = &messages[574], .json = "lastTransitionTime", .description = "When status last changed."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "reason", .flags = MARTLET_OMIT_EMPTY, .json = "reason", .description = "One word in CamelCase, for programs, on why the condition has its status."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "message", .flags = MARTLET_OMIT_EMPTY, .json = "message", .description = "A sentence, for people, on why the condition has its status."},
 };
-static const uint16_t o1029[] = {0, 1, 2, 3, 4};
+static const uint16_t o1032[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1030[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaList
+static const martlet_field f1033[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1028], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1031], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1030[] = {0, 1};
+static const uint16_t o1033[] = {0, 1};
 
-static const martlet_field f1031[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "priorityLevelConfiguration", .flags = MARTLET_REQUIRED, .message = &messages[1041], .json = "priorityLevelConfiguration", .description = "The priority level."},
+static const martlet_field f1034[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "priorityLevelConfiguration", .flags = MARTLET_REQUIRED, .message = &messages[1044], .json = "priorityLevelConfiguration", .description = "The priority level."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "matchingPrecedence", .json = "matchingPrecedence", .description = "Which of several schemas counts: the one with the lowest number. 1 to 10000; 1000 by default."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "distinguisherMethod", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1027], .json = "distinguisherMethod", .description = "What makes flows of the requests. They are one flow when not set."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1037], .json = "rules", .list_type = "atomic", .description = "The requests. One must fit."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "distinguisherMethod", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1030], .json = "distinguisherMethod", .description = "What makes flows of the requests. They are one flow when not set."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1040], .json = "rules", .list_type = "atomic", .description = "The requests. One must fit."},
 };
-static const uint16_t o1031[] = {0, 1, 2, 3};
+static const uint16_t o1034[] = {0, 1, 2, 3};
 
-static const martlet_field f1032[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1029], .json = "conditions", .patch_strategy = "merge", .patch_merge_key = "type", .list_type = "map", .list_map_keys = "type", .description = "The latest observations of the object's state, one of each type."},
+static const martlet_field f1035[] = {  // k8s.io.api.flowcontrol.v1.FlowSchemaStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1032], .json = "conditions", .patch_strategy = "merge", .patch_merge_key = "type", .list_type = "map", .list_map_keys = "type", .description = "The latest observations of the object's state, one of each type."},
 };
-static const uint16_t o1032[] = {0};
+static const uint16_t o1035[] = {0};
 
-static const martlet_field f1033[] = {  // k8s.io.api.flowcontrol.v1.GroupSubject
+static const martlet_field f1036[] = {  // k8s.io.api.flowcontrol.v1.GroupSubject
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The group's name. * means all."},
 };
-static const uint16_t o1033[] = {0};
+static const uint16_t o1036[] = {0};
 
-static const martlet_field f1034[] = {  // k8s.io.api.flowcontrol.v1.LimitResponse
+static const martlet_field f1037[] = {  // k8s.io.api.flowcontrol.v1.LimitResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_REQUIRED, .json = "type", .enum_values = "Queue|Reject", .description = "Queue lets them wait, Reject refuses them."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "queuing", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1044], .json = "queuing", .description = "The queues. Only with type Queue."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "queuing", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1047], .json = "queuing", .description = "The queues. Only with type Queue."},
 };
-static const uint16_t o1034[] = {0, 1};
+static const uint16_t o1037[] = {0, 1};
 
-static const martlet_field f1035[] = {  // k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
+static const martlet_field f1038[] = {  // k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "nominalConcurrencyShares", .flags = MARTLET_POINTER, .json = "nominalConcurrencyShares", .description = "How large the level's share of the server is, against those of the others. 30 by default."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "limitResponse", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1034], .json = "limitResponse", .description = "What becomes of requests that cannot run at once."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "limitResponse", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1037], .json = "limitResponse", .description = "What becomes of requests that cannot run at once."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT32, .name = "lendablePercent", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "lendablePercent", .description = "How much of the share others may borrow, in percent. 0 by default."},
     {.number = 4, .type = PROTOBUF_C_TYPE_INT32, .name = "borrowingLimitPercent", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "borrowingLimitPercent", .description = "How much the level may borrow, in percent of its share. No limit by default."},
 };
-static const uint16_t o1035[] = {0, 1, 2, 3};
+static const uint16_t o1038[] = {0, 1, 2, 3};
 
-static const martlet_field f1036[] = {  // k8s.io.api.flowcontrol.v1.NonResourcePolicyRule
+static const martlet_field f1039[] = {  // k8s.io.api.flowcontrol.v1.NonResourcePolicyRule
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "verbs", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "verbs", .list_type = "set", .description = "The methods in small letters. * means all."},
     {.number = 6, .type = PROTOBUF_C_TYPE_STRING, .name = "nonResourceURLs", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "nonResourceURLs", .list_type = "set", .description = "The paths. * at the end stands for the rest."},
 };
-static const uint16_t o1036[] = {0, 1};
+static const uint16_t o1039[] = {0, 1};
 
-static const martlet_field f1037[] = {  // k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1047], .json = "subjects", .list_type = "atomic", .description = "The users. One must fit."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "resourceRules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1045], .json = "resourceRules", .list_type = "atomic", .description = "The resources. One of these or of nonResourceRules must fit."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "nonResourceRules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1036], .json = "nonResourceRules", .list_type = "atomic", .description = "The paths."},
+static const martlet_field f1040[] = {  // k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1050], .json = "subjects", .list_type = "atomic", .description = "The users. One must fit."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "resourceRules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1048], .json = "resourceRules", .list_type = "atomic", .description = "The resources. One of these or of nonResourceRules must fit."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "nonResourceRules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1039], .json = "nonResourceRules", .list_type = "atomic", .description = "The paths."},
 };
-static const uint16_t o1037[] = {0, 1, 2};
+static const uint16_t o1040[] = {0, 1, 2};
 
-static const martlet_field f1038[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration
+static const martlet_field f1041[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1042], .json = "spec", .description = "The share and the queues."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1043], .json = "status", .description = "The state that was last observed. It is written by controllers; users only read it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1045], .json = "spec", .description = "The share and the queues."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1046], .json = "status", .description = "The state that was last observed. It is written by controllers; users only read it."},
 };
-static const uint16_t o1038[] = {0, 1, 2};
+static const uint16_t o1041[] = {0, 1, 2};
 
-static const martlet_field f1039[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition
+static const martlet_field f1042[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_OMIT_EMPTY, .json = "type", .description = "What the condition is about. There is at most one condition of each type."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "status", .flags = MARTLET_OMIT_EMPTY, .json = "status", .enum_values = "True|False|Unknown", .description = "Whether the condition holds: True, False or Unknown."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "lastTransitionTime", .flags = MARTLET_OMIT_EMPTY, .message = &messages[574], .json = "lastTransitionTime", .description = "When status last changed."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "reason", .flags = MARTLET_OMIT_EMPTY, .json = "reason", .description = "One word in CamelCase, for programs, on why the condition has its status."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "message", .flags = MARTLET_OMIT_EMPTY, .json = "message", .description = "A sentence, for people, on why the condition has its status."},
 };
-static const uint16_t o1039[] = {0, 1, 2, 3, 4};
+static const uint16_t o1042[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1040[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList
+static const martlet_field f1043[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1038], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1041], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1040[] = {0, 1};
+static const uint16_t o1043[] = {0, 1};
 
-static const martlet_field f1041[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference
+static const martlet_field f1044[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The level's name."},
 };
-static const uint16_t o1041[] = {0};
+static const uint16_t o1044[] = {0};
 
-static const martlet_field f1042[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec
+static const martlet_field f1045[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_REQUIRED, .json = "type", .enum_values = "Exempt|Limited", .description = "Limited, or Exempt for requests that are never held up."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "limited", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1035], .json = "limited", .description = "The share and the queues. Only with type Limited."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "exempt", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1026], .json = "exempt", .description = "The share. Only with type Exempt."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "limited", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1038], .json = "limited", .description = "The share and the queues. Only with type Limited."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "exempt", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1029], .json = "exempt", .description = "The share. Only with type Exempt."},
 };
-static const uint16_t o1042[] = {0, 1, 2};
+static const uint16_t o1045[] = {0, 1, 2};
 
-static const martlet_field f1043[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1039], .json = "conditions", .patch_strategy = "merge", .patch_merge_key = "type", .list_type = "map", .list_map_keys = "type", .description = "The latest observations of the object's state, one of each type."},
+static const martlet_field f1046[] = {  // k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1042], .json = "conditions", .patch_strategy = "merge", .patch_merge_key = "type", .list_type = "map", .list_map_keys = "type", .description = "The latest observations of the object's state, one of each type."},
 };
-static const uint16_t o1043[] = {0};
+static const uint16_t o1046[] = {0};
 
-static const martlet_field f1044[] = {  // k8s.io.api.flowcontrol.v1.QueuingConfiguration
+static const martlet_field f1047[] = {  // k8s.io.api.flowcontrol.v1.QueuingConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "queues", .json = "queues", .description = "How many queues there are. 64 by default."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "handSize", .json = "handSize", .description = "How many queues a flow is spread over. 8 by default; not more than queues."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT32, .name = "queueLengthLimit", .json = "queueLengthLimit", .description = "How many requests may wait in a queue. Further ones are refused. 50 by default."},
 };
-static const uint16_t o1044[] = {0, 1, 2};
+static const uint16_t o1047[] = {0, 1, 2};
 
-static const martlet_field f1045[] = {  // k8s.io.api.flowcontrol.v1.ResourcePolicyRule
+static const martlet_field f1048[] = {  // k8s.io.api.flowcontrol.v1.ResourcePolicyRule
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "verbs", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "verbs", .list_type = "set", .description = "The verbs, such as get. * means all."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "apiGroups", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "apiGroups", .list_type = "set", .description = "The groups. * means all."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "resources", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "resources", .list_type = "set", .description = "The resources, such as pods. * means all."},
     {.number = 4, .type = PROTOBUF_C_TYPE_BOOL, .name = "clusterScope", .flags = MARTLET_OMIT_EMPTY, .json = "clusterScope", .description = "Whether requests without a namespace fit. false by default."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "namespaces", .flags = MARTLET_REPEATED, .json = "namespaces", .list_type = "set", .description = "The namespaces that fit. * means all."},
 };
-static const uint16_t o1045[] = {0, 1, 2, 3, 4};
+static const uint16_t o1048[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1046[] = {  // k8s.io.api.flowcontrol.v1.ServiceAccountSubject
+static const martlet_field f1049[] = {  // k8s.io.api.flowcontrol.v1.ServiceAccountSubject
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "namespace", .flags = MARTLET_REQUIRED, .json = "namespace", .description = "The account's namespace."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The account's name. * means all of the namespace."},
 };
-static const uint16_t o1046[] = {0, 1};
+static const uint16_t o1049[] = {0, 1};
 
-static const martlet_field f1047[] = {  // k8s.io.api.flowcontrol.v1.Subject
+static const martlet_field f1050[] = {  // k8s.io.api.flowcontrol.v1.Subject
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "kind", .flags = MARTLET_REQUIRED, .json = "kind", .enum_values = "User|Group|ServiceAccount", .description = "User, Group or ServiceAccount."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "user", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1048], .json = "user", .description = "A user."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "group", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1033], .json = "group", .description = "A group of users."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "serviceAccount", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1046], .json = "serviceAccount", .description = "A ServiceAccount."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "user", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1051], .json = "user", .description = "A user."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "group", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1036], .json = "group", .description = "A group of users."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "serviceAccount", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1049], .json = "serviceAccount", .description = "A ServiceAccount."},
 };
-static const uint16_t o1047[] = {0, 1, 2, 3};
+static const uint16_t o1050[] = {0, 1, 2, 3};
 
-static const martlet_field f1048[] = {  // k8s.io.api.flowcontrol.v1.UserSubject
+static const martlet_field f1051[] = {  // k8s.io.api.flowcontrol.v1.UserSubject
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The user's name. * means all."},
 };
-static const uint16_t o1048[] = {0};
+static const uint16_t o1051[] = {0};
 
-static const martlet_field f1049[] = {  // k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
+static const martlet_field f1052[] = {  // k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[563], .json = "items", .description = "The objects of the list."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
 };
-static const uint16_t o1049[] = {1, 0};
+static const uint16_t o1052[] = {1, 0};
 
-static const martlet_field f1050[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
+static const martlet_field f1053[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The container's name."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "usage", .flags = MARTLET_REQUIRED | MARTLET_MAP, .message = &messages[660], .json = "usage", .description = "What it uses, by resource: cpu in cores, memory in bytes."},
 };
-static const uint16_t o1050[] = {0, 1};
+static const uint16_t o1053[] = {0, 1};
 
-static const martlet_field f1051[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
+static const martlet_field f1054[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timestamp", .flags = MARTLET_REQUIRED, .message = &messages[574], .json = "timestamp", .description = "The end of the time that was measured."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "window", .flags = MARTLET_REQUIRED, .message = &messages[544], .json = "window", .description = "How long was measured."},
     {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "usage", .flags = MARTLET_REQUIRED | MARTLET_MAP, .message = &messages[660], .json = "usage", .description = "What it uses, by resource: cpu in cores, memory in bytes."},
 };
-static const uint16_t o1051[] = {0, 1, 2, 3};
+static const uint16_t o1054[] = {0, 1, 2, 3};
 
-static const martlet_field f1052[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
+static const martlet_field f1055[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1051], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1054], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1052[] = {0, 1};
+static const uint16_t o1055[] = {0, 1};
 
-static const martlet_field f1053[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
+static const martlet_field f1056[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timestamp", .flags = MARTLET_REQUIRED, .message = &messages[574], .json = "timestamp", .description = "The end of the time that was measured."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "window", .flags = MARTLET_REQUIRED, .message = &messages[544], .json = "window", .description = "How long was measured."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "containers", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1050], .json = "containers", .list_type = "atomic", .description = "What each container uses."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "containers", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1053], .json = "containers", .list_type = "atomic", .description = "What each container uses."},
 };
-static const uint16_t o1053[] = {0, 1, 2, 3};
+static const uint16_t o1056[] = {0, 1, 2, 3};
 
-static const martlet_field f1054[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
+static const martlet_field f1057[] = {  // k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1053], .json = "items", .description = "The objects of the list."},
-};
-static const uint16_t o1054[] = {0, 1};
-
-static const martlet_field f1055[] = {  // k8s.io.api.networking.v1.HTTPIngressPath
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "path", .flags = MARTLET_OMIT_EMPTY, .json = "path", .description = "The path. It begins with a slash."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "backend", .flags = MARTLET_REQUIRED, .message = &messages[1059], .json = "backend", .description = "Where the requests go."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "pathType", .flags = MARTLET_POINTER | MARTLET_REQUIRED | MARTLET_ENUM_CLOSED, .json = "pathType", .enum_values = "Exact|Prefix|ImplementationSpecific", .description = "Exact takes this path alone, Prefix every path below it as well; with ImplementationSpecific the controller decides."},
-};
-static const uint16_t o1055[] = {0, 2, 1};
-
-static const martlet_field f1056[] = {  // k8s.io.api.networking.v1.HTTPIngressRuleValue
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "paths", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1055], .json = "paths", .list_type = "atomic", .description = "The paths. The longest that fits counts."},
-};
-static const uint16_t o1056[] = {0};
-
-static const martlet_field f1057[] = {  // k8s.io.api.networking.v1.IPBlock
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "cidr", .flags = MARTLET_REQUIRED, .json = "cidr", .description = "The range, in CIDR form."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "except", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "except", .list_type = "atomic", .description = "Ranges within it that are left out."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1056], .json = "items", .description = "The objects of the list."},
 };
 static const uint16_t o1057[] = {0, 1};
 
-static const martlet_field f1058[] = {  // k8s.io.api.networking.v1.Ingress
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1071], .json = "spec", .description = "Which requests go where."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1072], .json = "status", .description = "The ways from outside."},
+static const martlet_field f1058[] = {  // k8s.io.api.networking.v1.HTTPIngressPath
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "path", .flags = MARTLET_OMIT_EMPTY, .json = "path", .description = "The path. It begins with a slash."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "backend", .flags = MARTLET_REQUIRED, .message = &messages[1062], .json = "backend", .description = "Where the requests go."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "pathType", .flags = MARTLET_POINTER | MARTLET_REQUIRED | MARTLET_ENUM_CLOSED, .json = "pathType", .enum_values = "Exact|Prefix|ImplementationSpecific", .description = "Exact takes this path alone, Prefix every path below it as well; with ImplementationSpecific the controller decides."},
 };
-static const uint16_t o1058[] = {0, 1, 2};
+static const uint16_t o1058[] = {0, 2, 1};
 
-static const martlet_field f1059[] = {  // k8s.io.api.networking.v1.IngressBackend
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "resource", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[879], .json = "resource", .description = "Any object of the same namespace that the controller knows."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "service", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1070], .json = "service", .description = "A Service of the same namespace."},
+static const martlet_field f1059[] = {  // k8s.io.api.networking.v1.HTTPIngressRuleValue
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "paths", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1058], .json = "paths", .list_type = "atomic", .description = "The paths. The longest that fits counts."},
 };
-static const uint16_t o1059[] = {1, 0};
+static const uint16_t o1059[] = {0};
 
-static const martlet_field f1060[] = {  // k8s.io.api.networking.v1.IngressClass
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1063], .json = "spec", .description = "The controller."},
+static const martlet_field f1060[] = {  // k8s.io.api.networking.v1.IPBlock
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "cidr", .flags = MARTLET_REQUIRED, .json = "cidr", .description = "The range, in CIDR form."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "except", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "except", .list_type = "atomic", .description = "Ranges within it that are left out."},
 };
 static const uint16_t o1060[] = {0, 1};
 
-static const martlet_field f1061[] = {  // k8s.io.api.networking.v1.IngressClassList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1060], .json = "items", .description = "The objects of the list."},
+static const martlet_field f1061[] = {  // k8s.io.api.networking.v1.Ingress
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1074], .json = "spec", .description = "Which requests go where."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1075], .json = "status", .description = "The ways from outside."},
 };
-static const uint16_t o1061[] = {0, 1};
+static const uint16_t o1061[] = {0, 1, 2};
 
-static const martlet_field f1062[] = {  // k8s.io.api.networking.v1.IngressClassParametersReference
+static const martlet_field f1062[] = {  // k8s.io.api.networking.v1.IngressBackend
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "resource", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[879], .json = "resource", .description = "Any object of the same namespace that the controller knows."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "service", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1073], .json = "service", .description = "A Service of the same namespace."},
+};
+static const uint16_t o1062[] = {1, 0};
+
+static const martlet_field f1063[] = {  // k8s.io.api.networking.v1.IngressClass
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1066], .json = "spec", .description = "The controller."},
+};
+static const uint16_t o1063[] = {0, 1};
+
+static const martlet_field f1064[] = {  // k8s.io.api.networking.v1.IngressClassList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1063], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1064[] = {0, 1};
+
+static const martlet_field f1065[] = {  // k8s.io.api.networking.v1.IngressClassParametersReference
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "aPIGroup", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "apiGroup", .description = "The object's group. The core group when not set."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "kind", .flags = MARTLET_REQUIRED, .json = "kind", .description = "The object's kind."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The object's name."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "scope", .flags = MARTLET_POINTER, .json = "scope", .description = "Cluster, the default, or Namespace."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "namespace", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "namespace", .description = "The object's namespace. Needed with scope Namespace, and forbidden otherwise."},
 };
-static const uint16_t o1062[] = {0, 1, 2, 3, 4};
+static const uint16_t o1065[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1063[] = {  // k8s.io.api.networking.v1.IngressClassSpec
+static const martlet_field f1066[] = {  // k8s.io.api.networking.v1.IngressClassSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "controller", .flags = MARTLET_OMIT_EMPTY, .json = "controller", .description = "The name of the controller, such as example.com/ingress. It cannot be changed."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "parameters", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1062], .json = "parameters", .description = "An object with further settings."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "parameters", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1065], .json = "parameters", .description = "An object with further settings."},
 };
-static const uint16_t o1063[] = {0, 1};
+static const uint16_t o1066[] = {0, 1};
 
-static const martlet_field f1064[] = {  // k8s.io.api.networking.v1.IngressList
+static const martlet_field f1067[] = {  // k8s.io.api.networking.v1.IngressList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1058], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1061], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1064[] = {0, 1};
+static const uint16_t o1067[] = {0, 1};
 
-static const martlet_field f1065[] = {  // k8s.io.api.networking.v1.IngressLoadBalancerIngress
+static const martlet_field f1068[] = {  // k8s.io.api.networking.v1.IngressLoadBalancerIngress
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "ip", .flags = MARTLET_OMIT_EMPTY, .json = "ip", .description = "The address, where the load balancer has one."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "hostname", .flags = MARTLET_OMIT_EMPTY, .json = "hostname", .description = "The name, where the load balancer has one."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1067], .json = "ports", .list_type = "atomic", .description = "The ports that are open."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1070], .json = "ports", .list_type = "atomic", .description = "The ports that are open."},
 };
-static const uint16_t o1065[] = {0, 1, 2};
+static const uint16_t o1068[] = {0, 1, 2};
 
-static const martlet_field f1066[] = {  // k8s.io.api.networking.v1.IngressLoadBalancerStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1065], .json = "ingress", .list_type = "atomic", .description = "The ways to it."},
+static const martlet_field f1069[] = {  // k8s.io.api.networking.v1.IngressLoadBalancerStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1068], .json = "ingress", .list_type = "atomic", .description = "The ways to it."},
 };
-static const uint16_t o1066[] = {0};
+static const uint16_t o1069[] = {0};
 
-static const martlet_field f1067[] = {  // k8s.io.api.networking.v1.IngressPortStatus
+static const martlet_field f1070[] = {  // k8s.io.api.networking.v1.IngressPortStatus
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "port", .flags = MARTLET_REQUIRED, .json = "port", .description = "The number of the port."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "protocol", .flags = MARTLET_REQUIRED | MARTLET_ENUM_CLOSED, .json = "protocol", .enum_values = "TCP|UDP|SCTP", .description = "TCP, UDP or SCTP."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "error", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "error", .description = "One word in CamelCase, or DOMAIN/Word, when the port could not be opened."},
 };
-static const uint16_t o1067[] = {0, 1, 2};
+static const uint16_t o1070[] = {0, 1, 2};
 
-static const martlet_field f1068[] = {  // k8s.io.api.networking.v1.IngressRule
+static const martlet_field f1071[] = {  // k8s.io.api.networking.v1.IngressRule
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "host", .flags = MARTLET_OMIT_EMPTY, .json = "host", .description = "The host's name; *. at its beginning stands for one label. All hosts when not set."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingressRuleValue", .flags = MARTLET_INLINE, .message = &messages[1069], .description = "Where the requests go."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingressRuleValue", .flags = MARTLET_INLINE, .message = &messages[1072], .description = "Where the requests go."},
 };
-static const uint16_t o1068[] = {0, 1};
+static const uint16_t o1071[] = {0, 1};
 
-static const martlet_field f1069[] = {  // k8s.io.api.networking.v1.IngressRuleValue
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "http", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1056], .json = "http", .description = "By path."},
-};
-static const uint16_t o1069[] = {0};
-
-static const martlet_field f1070[] = {  // k8s.io.api.networking.v1.IngressServiceBackend
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The Service's name."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "port", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1081], .json = "port", .description = "The port."},
-};
-static const uint16_t o1070[] = {0, 1};
-
-static const martlet_field f1071[] = {  // k8s.io.api.networking.v1.IngressSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "defaultBackend", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1059], .json = "defaultBackend", .description = "Where requests go that no rule fits."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "tls", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1073], .json = "tls", .list_type = "atomic", .description = "Certificates, by host."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1068], .json = "rules", .list_type = "atomic", .description = "The rules, by host."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "ingressClassName", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "ingressClassName", .description = "The class, and with it the controller in charge. The default class when not set."},
-};
-static const uint16_t o1071[] = {3, 0, 1, 2};
-
-static const martlet_field f1072[] = {  // k8s.io.api.networking.v1.IngressStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "loadBalancer", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1066], .json = "loadBalancer", .description = "The ways from outside."},
+static const martlet_field f1072[] = {  // k8s.io.api.networking.v1.IngressRuleValue
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "http", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1059], .json = "http", .description = "By path."},
 };
 static const uint16_t o1072[] = {0};
 
-static const martlet_field f1073[] = {  // k8s.io.api.networking.v1.IngressTLS
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "hosts", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "hosts", .list_type = "atomic", .description = "The names that the certificate is for."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "secretName", .flags = MARTLET_OMIT_EMPTY, .json = "secretName", .description = "The Secret with the certificate and its key."},
+static const martlet_field f1073[] = {  // k8s.io.api.networking.v1.IngressServiceBackend
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The Service's name."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "port", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1084], .json = "port", .description = "The port."},
 };
 static const uint16_t o1073[] = {0, 1};
 
-static const martlet_field f1074[] = {  // k8s.io.api.networking.v1.NetworkPolicy
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1080], .json = "spec", .description = "The pods, and the traffic they may have."},
+static const martlet_field f1074[] = {  // k8s.io.api.networking.v1.IngressSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "defaultBackend", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1062], .json = "defaultBackend", .description = "Where requests go that no rule fits."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "tls", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1076], .json = "tls", .list_type = "atomic", .description = "Certificates, by host."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1071], .json = "rules", .list_type = "atomic", .description = "The rules, by host."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "ingressClassName", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "ingressClassName", .description = "The class, and with it the controller in charge. The default class when not set."},
 };
-static const uint16_t o1074[] = {0, 1};
+static const uint16_t o1074[] = {3, 0, 1, 2};
 
-static const martlet_field f1075[] = {  // k8s.io.api.networking.v1.NetworkPolicyEgressRule
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1079], .json = "ports", .list_type = "atomic", .description = "The ports of the others. All when empty."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "to", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1078], .json = "to", .list_type = "atomic", .description = "The others. All when empty."},
+static const martlet_field f1075[] = {  // k8s.io.api.networking.v1.IngressStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "loadBalancer", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1069], .json = "loadBalancer", .description = "The ways from outside."},
 };
-static const uint16_t o1075[] = {0, 1};
+static const uint16_t o1075[] = {0};
 
-static const martlet_field f1076[] = {  // k8s.io.api.networking.v1.NetworkPolicyIngressRule
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1079], .json = "ports", .list_type = "atomic", .description = "The ports of the selected pods. All when empty."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "from", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1078], .json = "from", .list_type = "atomic", .description = "The others. All when empty."},
+static const martlet_field f1076[] = {  // k8s.io.api.networking.v1.IngressTLS
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "hosts", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "hosts", .list_type = "atomic", .description = "The names that the certificate is for."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "secretName", .flags = MARTLET_OMIT_EMPTY, .json = "secretName", .description = "The Secret with the certificate and its key."},
 };
 static const uint16_t o1076[] = {0, 1};
 
-static const martlet_field f1077[] = {  // k8s.io.api.networking.v1.NetworkPolicyList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1074], .json = "items", .description = "The objects of the list."},
+static const martlet_field f1077[] = {  // k8s.io.api.networking.v1.NetworkPolicy
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1083], .json = "spec", .description = "The pods, and the traffic they may have."},
 };
 static const uint16_t o1077[] = {0, 1};
 
-static const martlet_field f1078[] = {  // k8s.io.api.networking.v1.NetworkPolicyPeer
+static const martlet_field f1078[] = {  // k8s.io.api.networking.v1.NetworkPolicyEgressRule
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1082], .json = "ports", .list_type = "atomic", .description = "The ports of the others. All when empty."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "to", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1081], .json = "to", .list_type = "atomic", .description = "The others. All when empty."},
+};
+static const uint16_t o1078[] = {0, 1};
+
+static const martlet_field f1079[] = {  // k8s.io.api.networking.v1.NetworkPolicyIngressRule
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ports", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1082], .json = "ports", .list_type = "atomic", .description = "The ports of the selected pods. All when empty."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "from", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1081], .json = "from", .list_type = "atomic", .description = "The others. All when empty."},
+};
+static const uint16_t o1079[] = {0, 1};
+
+static const martlet_field f1080[] = {  // k8s.io.api.networking.v1.NetworkPolicyList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1077], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1080[] = {0, 1};
+
+static const martlet_field f1081[] = {  // k8s.io.api.networking.v1.NetworkPolicyPeer
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "podSelector", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[554], .json = "podSelector", .description = "Pods, by their labels, in the same namespace or in those of namespaceSelector."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "namespaceSelector", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[554], .json = "namespaceSelector", .description = "Namespaces, by their labels. All of their pods when podSelector is not set."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ipBlock", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1057], .json = "ipBlock", .description = "A range of addresses. Not along with the others."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ipBlock", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1060], .json = "ipBlock", .description = "A range of addresses. Not along with the others."},
 };
-static const uint16_t o1078[] = {0, 1, 2};
+static const uint16_t o1081[] = {0, 1, 2};
 
-static const martlet_field f1079[] = {  // k8s.io.api.networking.v1.NetworkPolicyPort
+static const martlet_field f1082[] = {  // k8s.io.api.networking.v1.NetworkPolicyPort
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "protocol", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER | MARTLET_ENUM_CLOSED, .json = "protocol", .enum_values = "TCP|UDP|SCTP", .description = "TCP, the default, UDP or SCTP."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "port", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[659], .json = "port", .description = "A number, or the name of a port of the pods. All when not set."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT32, .name = "endPort", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "endPort", .description = "The last port of a range that begins with port."},
 };
-static const uint16_t o1079[] = {0, 1, 2};
+static const uint16_t o1082[] = {0, 1, 2};
 
-static const martlet_field f1080[] = {  // k8s.io.api.networking.v1.NetworkPolicySpec
+static const martlet_field f1083[] = {  // k8s.io.api.networking.v1.NetworkPolicySpec
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "podSelector", .flags = MARTLET_REQUIRED, .message = &messages[554], .json = "podSelector", .description = "The pods, by their labels. An empty selector means all of the namespace."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1076], .json = "ingress", .list_type = "atomic", .description = "What the pods may receive. What any policy allows is allowed. None is when empty."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "egress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1075], .json = "egress", .list_type = "atomic", .description = "What the pods may send. What any policy allows is allowed. None is when empty."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "ingress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1079], .json = "ingress", .list_type = "atomic", .description = "What the pods may receive. What any policy allows is allowed. None is when empty."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "egress", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1078], .json = "egress", .list_type = "atomic", .description = "What the pods may send. What any policy allows is allowed. None is when empty."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "policyTypes", .flags = MARTLET_OMIT_EMPTY | MARTLET_ENUM_CLOSED | MARTLET_REPEATED, .json = "policyTypes", .list_type = "atomic", .enum_values = "Ingress|Egress", .description = "Which directions are limited: Ingress, Egress or both. By default Ingress, and Egress if egress has rules."},
-};
-static const uint16_t o1080[] = {0, 1, 2, 3};
-
-static const martlet_field f1081[] = {  // k8s.io.api.networking.v1.ServiceBackendPort
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_OMIT_EMPTY, .json = "name", .description = "The port's name."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "number", .flags = MARTLET_OMIT_EMPTY, .json = "number", .description = "The port's number."},
-};
-static const uint16_t o1081[] = {0, 1};
-
-static const martlet_field f1082[] = {  // k8s.io.api.node.v1.Overhead
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "podFixed", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[660], .json = "podFixed", .description = "The resources."},
-};
-static const uint16_t o1082[] = {0};
-
-static const martlet_field f1083[] = {  // k8s.io.api.node.v1.RuntimeClass
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "handler", .flags = MARTLET_REQUIRED, .json = "handler", .description = "The name of the handler in the nodes' container runtime. It cannot be changed."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "overhead", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1082], .json = "overhead", .description = "Resources that a pod itself needs beside its containers."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "scheduling", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1085], .json = "scheduling", .description = "The nodes that offer it. All when not set."},
 };
 static const uint16_t o1083[] = {0, 1, 2, 3};
 
-static const martlet_field f1084[] = {  // k8s.io.api.node.v1.RuntimeClassList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1083], .json = "items", .description = "The objects of the list."},
+static const martlet_field f1084[] = {  // k8s.io.api.networking.v1.ServiceBackendPort
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_OMIT_EMPTY, .json = "name", .description = "The port's name."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "number", .flags = MARTLET_OMIT_EMPTY, .json = "number", .description = "The port's number."},
 };
 static const uint16_t o1084[] = {0, 1};
 
-static const martlet_field f1085[] = {  // k8s.io.api.node.v1.Scheduling
+static const martlet_field f1085[] = {  // k8s.io.api.node.v1.Overhead
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "podFixed", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[660], .json = "podFixed", .description = "The resources."},
+};
+static const uint16_t o1085[] = {0};
+
+static const martlet_field f1086[] = {  // k8s.io.api.node.v1.RuntimeClass
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "handler", .flags = MARTLET_REQUIRED, .json = "handler", .description = "The name of the handler in the nodes' container runtime. It cannot be changed."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "overhead", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1085], .json = "overhead", .description = "Resources that a pod itself needs beside its containers."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "scheduling", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1088], .json = "scheduling", .description = "The nodes that offer it. All when not set."},
+};
+static const uint16_t o1086[] = {0, 1, 2, 3};
+
+static const martlet_field f1087[] = {  // k8s.io.api.node.v1.RuntimeClassList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1086], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1087[] = {0, 1};
+
+static const martlet_field f1088[] = {  // k8s.io.api.node.v1.Scheduling
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeSelector", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "nodeSelector", .map_type = "atomic", .description = "Labels of the nodes. They are added to those that the pod demands."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "tolerations", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[875], .json = "tolerations", .list_type = "atomic", .description = "Taints of the nodes. They are added to those that the pod tolerates."},
 };
-static const uint16_t o1085[] = {0, 1};
+static const uint16_t o1088[] = {0, 1};
 
-static const martlet_field f1086[] = {  // k8s.io.api.policy.v1.Eviction
+static const martlet_field f1089[] = {  // k8s.io.api.policy.v1.Eviction
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deleteOptions", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[543], .json = "deleteOptions", .description = "How the pod is to be deleted."},
 };
-static const uint16_t o1086[] = {0, 1};
+static const uint16_t o1089[] = {0, 1};
 
-static const martlet_field f1087[] = {  // k8s.io.api.policy.v1.PodDisruptionBudget
+static const martlet_field f1090[] = {  // k8s.io.api.policy.v1.PodDisruptionBudget
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1089], .json = "spec", .description = "The pods and the limit."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1090], .json = "status", .description = "How many of the pods may be evicted now."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1092], .json = "spec", .description = "The pods and the limit."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1093], .json = "status", .description = "How many of the pods may be evicted now."},
 };
-static const uint16_t o1087[] = {0, 1, 2};
+static const uint16_t o1090[] = {0, 1, 2};
 
-static const martlet_field f1088[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetList
+static const martlet_field f1091[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1087], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1090], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1088[] = {0, 1};
+static const uint16_t o1091[] = {0, 1};
 
-static const martlet_field f1089[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetSpec
+static const martlet_field f1092[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "minAvailable", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[659], .json = "minAvailable", .description = "How many of the pods must stay healthy: a number, or a percentage. Not along with maxUnavailable."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "selector", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[554], .json = "selector", .patch_strategy = "replace", .description = "The pods, by their labels. An empty selector means all of the namespace."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "maxUnavailable", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[659], .json = "maxUnavailable", .description = "How many of the pods may be missing: a number, or a percentage. Not along with minAvailable."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "unhealthyPodEvictionPolicy", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER | MARTLET_ENUM_CLOSED, .json = "unhealthyPodEvictionPolicy", .enum_values = "IfHealthyBudget|AlwaysAllow", .description = "When pods that are not ready may be evicted: IfHealthyBudget, the default, only while enough others are healthy; AlwaysAllow always."},
 };
-static const uint16_t o1089[] = {0, 1, 2, 3};
+static const uint16_t o1092[] = {0, 1, 2, 3};
 
-static const martlet_field f1090[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetStatus
+static const martlet_field f1093[] = {  // k8s.io.api.policy.v1.PodDisruptionBudgetStatus
     {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "observedGeneration", .flags = MARTLET_OMIT_EMPTY, .json = "observedGeneration", .description = "The latest metadata.generation that the controller has acted on."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "disruptedPods", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[574], .json = "disruptedPods", .description = "Pods whose eviction was allowed but is not seen yet, with the time."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT32, .name = "disruptionsAllowed", .flags = MARTLET_REQUIRED, .json = "disruptionsAllowed", .description = "How many pods may be evicted now."},
@@ -7678,391 +7698,391 @@ static const martlet_field f1090[] = {  // k8s.io.api.policy.v1.PodDisruptionBud
     {.number = 6, .type = PROTOBUF_C_TYPE_INT32, .name = "expectedPods", .flags = MARTLET_REQUIRED, .json = "expectedPods", .description = "How many pods the budget counts."},
     {.number = 7, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[541], .json = "conditions", .patch_strategy = "merge", .patch_merge_key = "type", .list_type = "map", .list_map_keys = "type", .description = "The latest observations of the object's state, one of each type."},
 };
-static const uint16_t o1090[] = {0, 1, 2, 3, 4, 5, 6};
+static const uint16_t o1093[] = {0, 1, 2, 3, 4, 5, 6};
 
-static const martlet_field f1091[] = {  // k8s.io.api.rbac.v1.AggregationRule
+static const martlet_field f1094[] = {  // k8s.io.api.rbac.v1.AggregationRule
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "clusterRoleSelectors", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[554], .json = "clusterRoleSelectors", .list_type = "atomic", .description = "The other roles, by their labels. Those that any selector fits are taken."},
 };
-static const uint16_t o1091[] = {0};
+static const uint16_t o1094[] = {0};
 
-static const martlet_field f1092[] = {  // k8s.io.api.rbac.v1.ClusterRole
+static const martlet_field f1095[] = {  // k8s.io.api.rbac.v1.ClusterRole
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_REPEATED, .message = &messages[1096], .json = "rules", .list_type = "atomic", .description = "The rights."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "aggregationRule", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1091], .json = "aggregationRule", .description = "The roles that the rights are put together from. rules is then written by a controller."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_REPEATED, .message = &messages[1099], .json = "rules", .list_type = "atomic", .description = "The rights."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "aggregationRule", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1094], .json = "aggregationRule", .description = "The roles that the rights are put together from. rules is then written by a controller."},
 };
-static const uint16_t o1092[] = {0, 1, 2};
+static const uint16_t o1095[] = {0, 1, 2};
 
-static const martlet_field f1093[] = {  // k8s.io.api.rbac.v1.ClusterRoleBinding
+static const martlet_field f1096[] = {  // k8s.io.api.rbac.v1.ClusterRoleBinding
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1102], .json = "subjects", .list_type = "atomic", .description = "Who gets the rights."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "roleRef", .flags = MARTLET_REQUIRED, .message = &messages[1101], .json = "roleRef", .description = "The role. It cannot be changed."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1105], .json = "subjects", .list_type = "atomic", .description = "Who gets the rights."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "roleRef", .flags = MARTLET_REQUIRED, .message = &messages[1104], .json = "roleRef", .description = "The role. It cannot be changed."},
 };
-static const uint16_t o1093[] = {0, 1, 2};
+static const uint16_t o1096[] = {0, 1, 2};
 
-static const martlet_field f1094[] = {  // k8s.io.api.rbac.v1.ClusterRoleBindingList
+static const martlet_field f1097[] = {  // k8s.io.api.rbac.v1.ClusterRoleBindingList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1093], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1096], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1094[] = {0, 1};
+static const uint16_t o1097[] = {0, 1};
 
-static const martlet_field f1095[] = {  // k8s.io.api.rbac.v1.ClusterRoleList
+static const martlet_field f1098[] = {  // k8s.io.api.rbac.v1.ClusterRoleList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1092], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1095], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1095[] = {0, 1};
+static const uint16_t o1098[] = {0, 1};
 
-static const martlet_field f1096[] = {  // k8s.io.api.rbac.v1.PolicyRule
+static const martlet_field f1099[] = {  // k8s.io.api.rbac.v1.PolicyRule
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "verbs", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .json = "verbs", .list_type = "atomic", .description = "What may be done, such as get or delete. * means everything."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "apiGroups", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "apiGroups", .list_type = "atomic", .description = "The groups of the resources. The empty text is the core group, * every group."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "resources", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "resources", .list_type = "atomic", .description = "The resources, such as pods or pods/log. * means all."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "resourceNames", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "resourceNames", .list_type = "atomic", .description = "The names of the objects. All when empty."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "nonResourceURLs", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "nonResourceURLs", .list_type = "atomic", .description = "Paths that are no resources, such as /healthz. * at the end stands for the rest. Only in a ClusterRole."},
 };
-static const uint16_t o1096[] = {0, 1, 2, 3, 4};
+static const uint16_t o1099[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1097[] = {  // k8s.io.api.rbac.v1.Role
+static const martlet_field f1100[] = {  // k8s.io.api.rbac.v1.Role
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_REPEATED, .message = &messages[1096], .json = "rules", .list_type = "atomic", .description = "The rights."},
-};
-static const uint16_t o1097[] = {0, 1};
-
-static const martlet_field f1098[] = {  // k8s.io.api.rbac.v1.RoleBinding
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1102], .json = "subjects", .list_type = "atomic", .description = "Who gets the rights."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "roleRef", .flags = MARTLET_REQUIRED, .message = &messages[1101], .json = "roleRef", .description = "The Role of the namespace, or the ClusterRole. It cannot be changed."},
-};
-static const uint16_t o1098[] = {0, 1, 2};
-
-static const martlet_field f1099[] = {  // k8s.io.api.rbac.v1.RoleBindingList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1098], .json = "items", .description = "The objects of the list."},
-};
-static const uint16_t o1099[] = {0, 1};
-
-static const martlet_field f1100[] = {  // k8s.io.api.rbac.v1.RoleList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1097], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "rules", .flags = MARTLET_REPEATED, .message = &messages[1099], .json = "rules", .list_type = "atomic", .description = "The rights."},
 };
 static const uint16_t o1100[] = {0, 1};
 
-static const martlet_field f1101[] = {  // k8s.io.api.rbac.v1.RoleRef
+static const martlet_field f1101[] = {  // k8s.io.api.rbac.v1.RoleBinding
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "subjects", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1105], .json = "subjects", .list_type = "atomic", .description = "Who gets the rights."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "roleRef", .flags = MARTLET_REQUIRED, .message = &messages[1104], .json = "roleRef", .description = "The Role of the namespace, or the ClusterRole. It cannot be changed."},
+};
+static const uint16_t o1101[] = {0, 1, 2};
+
+static const martlet_field f1102[] = {  // k8s.io.api.rbac.v1.RoleBindingList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1101], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1102[] = {0, 1};
+
+static const martlet_field f1103[] = {  // k8s.io.api.rbac.v1.RoleList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1100], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1103[] = {0, 1};
+
+static const martlet_field f1104[] = {  // k8s.io.api.rbac.v1.RoleRef
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "apiGroup", .flags = MARTLET_REQUIRED, .json = "apiGroup", .description = "The role's group, rbac.authorization.k8s.io."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "kind", .flags = MARTLET_REQUIRED, .json = "kind", .description = "Role or ClusterRole."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The role's name."},
 };
-static const uint16_t o1101[] = {0, 1, 2};
+static const uint16_t o1104[] = {0, 1, 2};
 
-static const martlet_field f1102[] = {  // k8s.io.api.rbac.v1.Subject
+static const martlet_field f1105[] = {  // k8s.io.api.rbac.v1.Subject
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "kind", .flags = MARTLET_REQUIRED, .json = "kind", .description = "User, Group or ServiceAccount."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "apiGroup", .flags = MARTLET_OMIT_EMPTY, .json = "apiGroup", .description = "The subject's group: empty for a ServiceAccount, else rbac.authorization.k8s.io. Chosen when not set."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The name."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "namespace", .flags = MARTLET_OMIT_EMPTY, .json = "namespace", .description = "The namespace of a ServiceAccount."},
 };
-static const uint16_t o1102[] = {0, 1, 2, 3};
+static const uint16_t o1105[] = {0, 1, 2, 3};
 
-static const martlet_field f1103[] = {  // k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
+static const martlet_field f1106[] = {  // k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "driver", .flags = MARTLET_REQUIRED, .json = "driver", .description = "The name of the device's driver."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "pool", .flags = MARTLET_REQUIRED, .json = "pool", .description = "The name of the device's pool."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "device", .flags = MARTLET_REQUIRED, .json = "device", .description = "The name of the device in its pool."},
     {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "conditions", .flags = MARTLET_REPEATED, .message = &messages[541], .json = "conditions", .list_type = "map", .list_map_keys = "type", .description = "Observations of the device."},
     {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "data", .flags = MARTLET_OMIT_EMPTY, .message = &messages[532], .json = "data", .description = "Data in the driver's own form."},
-    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "networkData", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1123], .json = "networkData", .description = "The addresses of a network device."},
+    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "networkData", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1126], .json = "networkData", .description = "The addresses of a network device."},
 };
-static const uint16_t o1103[] = {0, 1, 2, 3, 4, 5};
+static const uint16_t o1106[] = {0, 1, 2, 3, 4, 5};
 
-static const martlet_field f1104[] = {  // k8s.io.api.resource.v1beta1.AllocationResult
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1109], .json = "devices", .description = "The devices and their configuration."},
+static const martlet_field f1107[] = {  // k8s.io.api.resource.v1beta1.AllocationResult
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1112], .json = "devices", .description = "The devices and their configuration."},
     {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "nodeSelector", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[770], .json = "nodeSelector", .description = "The nodes that reach the devices. All when not set."},
-};
-static const uint16_t o1104[] = {0, 1};
-
-static const martlet_field f1105[] = {  // k8s.io.api.resource.v1beta1.BasicDevice
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "attributes", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[1110], .json = "attributes", .description = "The attributes, by name. At most 32, with the capacities."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "capacity", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[1111], .json = "capacity", .description = "The capacities, by name."},
-};
-static const uint16_t o1105[] = {0, 1};
-
-static const martlet_field f1106[] = {  // k8s.io.api.resource.v1beta1.CELDeviceSelector
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "expression", .flags = MARTLET_REQUIRED, .json = "expression", .description = "True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name."},
-};
-static const uint16_t o1106[] = {0};
-
-static const martlet_field f1107[] = {  // k8s.io.api.resource.v1beta1.Device
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "A DNS label that is unique in the pool."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "basic", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1105], .json = "basic", .description = "Its properties."},
 };
 static const uint16_t o1107[] = {0, 1};
 
-static const martlet_field f1108[] = {  // k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
+static const martlet_field f1108[] = {  // k8s.io.api.resource.v1beta1.BasicDevice
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "attributes", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[1113], .json = "attributes", .description = "The attributes, by name. At most 32, with the capacities."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "capacity", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .message = &messages[1114], .json = "capacity", .description = "The capacities, by name."},
+};
+static const uint16_t o1108[] = {0, 1};
+
+static const martlet_field f1109[] = {  // k8s.io.api.resource.v1beta1.CELDeviceSelector
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "expression", .flags = MARTLET_REQUIRED, .json = "expression", .description = "True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name."},
+};
+static const uint16_t o1109[] = {0};
+
+static const martlet_field f1110[] = {  // k8s.io.api.resource.v1beta1.Device
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "A DNS label that is unique in the pool."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "basic", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1108], .json = "basic", .description = "Its properties."},
+};
+static const uint16_t o1110[] = {0, 1};
+
+static const martlet_field f1111[] = {  // k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "source", .flags = MARTLET_REQUIRED, .json = "source", .description = "FromClass or FromClaim."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "requests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "requests", .list_type = "atomic", .description = "The names of the requests that it applies to. All when empty."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1118], .description = "The configuration itself."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1121], .description = "The configuration itself."},
 };
-static const uint16_t o1108[] = {0, 1, 2};
+static const uint16_t o1111[] = {0, 1, 2};
 
-static const martlet_field f1109[] = {  // k8s.io.api.resource.v1beta1.DeviceAllocationResult
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "results", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1121], .json = "results", .list_type = "atomic", .description = "One entry for each device."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1108], .json = "config", .list_type = "atomic", .description = "The classes' configuration, then the claim's."},
+static const martlet_field f1112[] = {  // k8s.io.api.resource.v1beta1.DeviceAllocationResult
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "results", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1124], .json = "results", .list_type = "atomic", .description = "One entry for each device."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1111], .json = "config", .list_type = "atomic", .description = "The classes' configuration, then the claim's."},
 };
-static const uint16_t o1109[] = {0, 1};
+static const uint16_t o1112[] = {0, 1};
 
-static const martlet_field f1110[] = {  // k8s.io.api.resource.v1beta1.DeviceAttribute
+static const martlet_field f1113[] = {  // k8s.io.api.resource.v1beta1.DeviceAttribute
     {.number = 2, .type = PROTOBUF_C_TYPE_INT64, .name = "intValue", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "int", .description = "A number."},
     {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "boolValue", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "bool", .description = "True or false."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "stringValue", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "string", .description = "A text of at most 64 bytes."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "versionValue", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "version", .description = "A semantic version of at most 64 bytes."},
 };
-static const uint16_t o1110[] = {0, 1, 2, 3};
+static const uint16_t o1113[] = {0, 1, 2, 3};
 
-static const martlet_field f1111[] = {  // k8s.io.api.resource.v1beta1.DeviceCapacity
+static const martlet_field f1114[] = {  // k8s.io.api.resource.v1beta1.DeviceCapacity
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "value", .flags = MARTLET_REQUIRED, .message = &messages[660], .json = "value", .description = "The amount."},
 };
-static const uint16_t o1111[] = {0};
+static const uint16_t o1114[] = {0};
 
-static const martlet_field f1112[] = {  // k8s.io.api.resource.v1beta1.DeviceClaim
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "requests", .flags = MARTLET_REPEATED, .message = &messages[1120], .json = "requests", .list_type = "atomic", .description = "The requests, all of which must be met."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "constraints", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1119], .json = "constraints", .list_type = "atomic", .description = "Conditions on the devices taken together."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1113], .json = "config", .list_type = "atomic", .description = "Configuration for drivers. It has no part in the choice of devices."},
+static const martlet_field f1115[] = {  // k8s.io.api.resource.v1beta1.DeviceClaim
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "requests", .flags = MARTLET_REPEATED, .message = &messages[1123], .json = "requests", .list_type = "atomic", .description = "The requests, all of which must be met."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "constraints", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1122], .json = "constraints", .list_type = "atomic", .description = "Conditions on the devices taken together."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1116], .json = "config", .list_type = "atomic", .description = "Configuration for drivers. It has no part in the choice of devices."},
 };
-static const uint16_t o1112[] = {0, 1, 2};
+static const uint16_t o1115[] = {0, 1, 2};
 
-static const martlet_field f1113[] = {  // k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
+static const martlet_field f1116[] = {  // k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "requests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "requests", .list_type = "atomic", .description = "The names of the requests that it applies to. All when empty."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1118], .description = "The configuration itself."},
-};
-static const uint16_t o1113[] = {0, 1};
-
-static const martlet_field f1114[] = {  // k8s.io.api.resource.v1beta1.DeviceClass
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1117], .json = "spec", .description = "The devices of the class and their configuration."},
-};
-static const uint16_t o1114[] = {0, 1};
-
-static const martlet_field f1115[] = {  // k8s.io.api.resource.v1beta1.DeviceClassConfiguration
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1118], .description = "The configuration itself."},
-};
-static const uint16_t o1115[] = {0};
-
-static const martlet_field f1116[] = {  // k8s.io.api.resource.v1beta1.DeviceClassList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1114], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1121], .description = "The configuration itself."},
 };
 static const uint16_t o1116[] = {0, 1};
 
-static const martlet_field f1117[] = {  // k8s.io.api.resource.v1beta1.DeviceClassSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "selectors", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1122], .json = "selectors", .list_type = "atomic", .description = "Selectors that a device must all meet."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1115], .json = "config", .list_type = "atomic", .description = "Configuration for every device that is claimed through the class."},
+static const martlet_field f1117[] = {  // k8s.io.api.resource.v1beta1.DeviceClass
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1120], .json = "spec", .description = "The devices of the class and their configuration."},
 };
 static const uint16_t o1117[] = {0, 1};
 
-static const martlet_field f1118[] = {  // k8s.io.api.resource.v1beta1.DeviceConfiguration
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "opaque", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1124], .json = "opaque", .description = "Parameters in the driver's own form."},
+static const martlet_field f1118[] = {  // k8s.io.api.resource.v1beta1.DeviceClassConfiguration
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "deviceConfiguration", .flags = MARTLET_INLINE, .message = &messages[1121], .description = "The configuration itself."},
 };
 static const uint16_t o1118[] = {0};
 
-static const martlet_field f1119[] = {  // k8s.io.api.resource.v1beta1.DeviceConstraint
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "requests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "requests", .list_type = "atomic", .description = "The names of the requests that it applies to. All when empty."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "matchAttribute", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "matchAttribute", .description = "An attribute, with its domain, that all the devices must have with the same type and value."},
+static const martlet_field f1119[] = {  // k8s.io.api.resource.v1beta1.DeviceClassList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1117], .json = "items", .description = "The objects of the list."},
 };
 static const uint16_t o1119[] = {0, 1};
 
-static const martlet_field f1120[] = {  // k8s.io.api.resource.v1beta1.DeviceRequest
+static const martlet_field f1120[] = {  // k8s.io.api.resource.v1beta1.DeviceClassSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "selectors", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1125], .json = "selectors", .list_type = "atomic", .description = "Selectors that a device must all meet."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "config", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1118], .json = "config", .list_type = "atomic", .description = "Configuration for every device that is claimed through the class."},
+};
+static const uint16_t o1120[] = {0, 1};
+
+static const martlet_field f1121[] = {  // k8s.io.api.resource.v1beta1.DeviceConfiguration
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "opaque", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1127], .json = "opaque", .description = "Parameters in the driver's own form."},
+};
+static const uint16_t o1121[] = {0};
+
+static const martlet_field f1122[] = {  // k8s.io.api.resource.v1beta1.DeviceConstraint
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "requests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "requests", .list_type = "atomic", .description = "The names of the requests that it applies to. All when empty."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "matchAttribute", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "matchAttribute", .description = "An attribute, with its domain, that all the devices must have with the same type and value."},
+};
+static const uint16_t o1122[] = {0, 1};
+
+static const martlet_field f1123[] = {  // k8s.io.api.resource.v1beta1.DeviceRequest
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "A DNS label by which containers, constraints and configuration refer to the request."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "deviceClassName", .flags = MARTLET_REQUIRED, .json = "deviceClassName", .description = "The DeviceClass."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "selectors", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1122], .json = "selectors", .list_type = "atomic", .description = "Selectors that a device must meet beside the class's."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "selectors", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1125], .json = "selectors", .list_type = "atomic", .description = "Selectors that a device must meet beside the class's."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "allocationMode", .flags = MARTLET_OMIT_EMPTY, .json = "allocationMode", .description = "ExactCount (the default), or All for every fitting device that the node reaches."},
     {.number = 5, .type = PROTOBUF_C_TYPE_INT64, .name = "count", .flags = MARTLET_OMIT_EMPTY, .json = "count", .description = "The number of devices for ExactCount. The default is 1."},
     {.number = 6, .type = PROTOBUF_C_TYPE_BOOL, .name = "adminAccess", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "adminAccess", .feature_gate = "DRAAdminAccess", .description = "Access to devices whatever other claims hold them. Needs the feature DRAAdminAccess."},
 };
-static const uint16_t o1120[] = {0, 1, 2, 3, 4, 5};
+static const uint16_t o1123[] = {0, 1, 2, 3, 4, 5};
 
-static const martlet_field f1121[] = {  // k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
+static const martlet_field f1124[] = {  // k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "request", .flags = MARTLET_REQUIRED, .json = "request", .description = "The name of the request."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "driver", .flags = MARTLET_REQUIRED, .json = "driver", .description = "The name of the device's driver."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "pool", .flags = MARTLET_REQUIRED, .json = "pool", .description = "The name of the device's pool."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "device", .flags = MARTLET_REQUIRED, .json = "device", .description = "The name of the device in its pool."},
     {.number = 5, .type = PROTOBUF_C_TYPE_BOOL, .name = "adminAccess", .flags = MARTLET_POINTER, .json = "adminAccess", .feature_gate = "DRAAdminAccess", .description = "The device stays free for other claims. Needs the feature DRAAdminAccess."},
 };
-static const uint16_t o1121[] = {0, 1, 2, 3, 4};
+static const uint16_t o1124[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1122[] = {  // k8s.io.api.resource.v1beta1.DeviceSelector
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "cel", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1106], .json = "cel", .description = "The condition in CEL."},
+static const martlet_field f1125[] = {  // k8s.io.api.resource.v1beta1.DeviceSelector
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "cel", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1109], .json = "cel", .description = "The condition in CEL."},
 };
-static const uint16_t o1122[] = {0};
+static const uint16_t o1125[] = {0};
 
-static const martlet_field f1123[] = {  // k8s.io.api.resource.v1beta1.NetworkDeviceData
+static const martlet_field f1126[] = {  // k8s.io.api.resource.v1beta1.NetworkDeviceData
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "interfaceName", .flags = MARTLET_OMIT_EMPTY, .json = "interfaceName", .description = "The name of the interface."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "ips", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "ips", .list_type = "atomic", .description = "IP addresses with their prefix lengths."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "hardwareAddress", .flags = MARTLET_OMIT_EMPTY, .json = "hardwareAddress", .description = "The MAC address or its like."},
 };
-static const uint16_t o1123[] = {0, 1, 2};
+static const uint16_t o1126[] = {0, 1, 2};
 
-static const martlet_field f1124[] = {  // k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
+static const martlet_field f1127[] = {  // k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "driver", .flags = MARTLET_REQUIRED, .json = "driver", .description = "The driver that they are for."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "parameters", .flags = MARTLET_REQUIRED, .message = &messages[532], .json = "parameters", .description = "A JSON object of at most 10 KiB."},
 };
-static const uint16_t o1124[] = {0, 1};
+static const uint16_t o1127[] = {0, 1};
 
-static const martlet_field f1125[] = {  // k8s.io.api.resource.v1beta1.ResourceClaim
+static const martlet_field f1128[] = {  // k8s.io.api.resource.v1beta1.ResourceClaim
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1128], .json = "spec", .description = "The request. It cannot be changed."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1129], .json = "status", .description = "The allocation and its users."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1131], .json = "spec", .description = "The request. It cannot be changed."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1132], .json = "status", .description = "The allocation and its users."},
 };
-static const uint16_t o1125[] = {0, 1, 2};
+static const uint16_t o1128[] = {0, 1, 2};
 
-static const martlet_field f1126[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
+static const martlet_field f1129[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "apiGroup", .flags = MARTLET_OMIT_EMPTY, .json = "apiGroup", .description = "Its API group; empty for the core group."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "resource", .flags = MARTLET_REQUIRED, .json = "resource", .description = "Its resource: pods."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "Its name."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "uid", .flags = MARTLET_REQUIRED, .json = "uid", .description = "Its UID."},
 };
-static const uint16_t o1126[] = {0, 1, 2, 3};
+static const uint16_t o1129[] = {0, 1, 2, 3};
 
-static const martlet_field f1127[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimList
+static const martlet_field f1130[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1125], .json = "items", .description = "The objects of the list."},
-};
-static const uint16_t o1127[] = {0, 1};
-
-static const martlet_field f1128[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .message = &messages[1112], .json = "devices", .description = "The devices."},
-};
-static const uint16_t o1128[] = {0};
-
-static const martlet_field f1129[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "allocation", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1104], .json = "allocation", .description = "Set once devices have been allocated."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "reservedFor", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1126], .json = "reservedFor", .patch_strategy = "merge", .patch_merge_key = "uid", .list_type = "map", .list_map_keys = "uid", .description = "The users, at most 256. A pod that is not among them does not start."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1103], .json = "devices", .list_type = "map", .list_map_keys = "driver|device|pool", .feature_gate = "DRAResourceClaimDeviceStatus", .description = "The drivers' reports. Needs the feature DRAResourceClaimDeviceStatus."},
-};
-static const uint16_t o1129[] = {0, 1, 2};
-
-static const martlet_field f1130[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplate
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1132], .json = "spec", .description = "The claims to make. It cannot be changed."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1128], .json = "items", .description = "The objects of the list."},
 };
 static const uint16_t o1130[] = {0, 1};
 
-static const martlet_field f1131[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
+static const martlet_field f1131[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .message = &messages[1115], .json = "devices", .description = "The devices."},
+};
+static const uint16_t o1131[] = {0};
+
+static const martlet_field f1132[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "allocation", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1107], .json = "allocation", .description = "Set once devices have been allocated."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "reservedFor", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1129], .json = "reservedFor", .patch_strategy = "merge", .patch_merge_key = "uid", .list_type = "map", .list_map_keys = "uid", .description = "The users, at most 256. A pod that is not among them does not start."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1106], .json = "devices", .list_type = "map", .list_map_keys = "driver|device|pool", .feature_gate = "DRAResourceClaimDeviceStatus", .description = "The drivers' reports. Needs the feature DRAResourceClaimDeviceStatus."},
+};
+static const uint16_t o1132[] = {0, 1, 2};
+
+static const martlet_field f1133[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplate
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1135], .json = "spec", .description = "The claims to make. It cannot be changed."},
+};
+static const uint16_t o1133[] = {0, 1};
+
+static const martlet_field f1134[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1130], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1133], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1131[] = {0, 1};
+static const uint16_t o1134[] = {0, 1};
 
-static const martlet_field f1132[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
+static const martlet_field f1135[] = {  // k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "Their labels and annotations."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1128], .json = "spec", .description = "Their request."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1131], .json = "spec", .description = "Their request."},
 };
-static const uint16_t o1132[] = {0, 1};
+static const uint16_t o1135[] = {0, 1};
 
-static const martlet_field f1133[] = {  // k8s.io.api.resource.v1beta1.ResourcePool
+static const martlet_field f1136[] = {  // k8s.io.api.resource.v1beta1.ResourcePool
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "DNS names parted by slashes; often the name of a node. It cannot be changed."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT64, .name = "generation", .flags = MARTLET_REQUIRED, .json = "generation", .description = "Only the slices of the highest generation count."},
     {.number = 3, .type = PROTOBUF_C_TYPE_INT64, .name = "resourceSliceCount", .flags = MARTLET_REQUIRED, .json = "resourceSliceCount", .description = "The number of slices in this generation."},
 };
-static const uint16_t o1133[] = {0, 1, 2};
+static const uint16_t o1136[] = {0, 1, 2};
 
-static const martlet_field f1134[] = {  // k8s.io.api.resource.v1beta1.ResourceSlice
+static const martlet_field f1137[] = {  // k8s.io.api.resource.v1beta1.ResourceSlice
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1136], .json = "spec", .description = "The devices and the nodes that reach them."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1139], .json = "spec", .description = "The devices and the nodes that reach them."},
 };
-static const uint16_t o1134[] = {0, 1};
+static const uint16_t o1137[] = {0, 1};
 
-static const martlet_field f1135[] = {  // k8s.io.api.resource.v1beta1.ResourceSliceList
+static const martlet_field f1138[] = {  // k8s.io.api.resource.v1beta1.ResourceSliceList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1134], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1137], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1135[] = {0, 1};
+static const uint16_t o1138[] = {0, 1};
 
-static const martlet_field f1136[] = {  // k8s.io.api.resource.v1beta1.ResourceSliceSpec
+static const martlet_field f1139[] = {  // k8s.io.api.resource.v1beta1.ResourceSliceSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "driver", .flags = MARTLET_REQUIRED, .json = "driver", .description = "The name of the driver. It cannot be changed."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "pool", .flags = MARTLET_REQUIRED, .message = &messages[1133], .json = "pool", .description = "The pool that the slice is part of."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "pool", .flags = MARTLET_REQUIRED, .message = &messages[1136], .json = "pool", .description = "The pool that the slice is part of."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeName", .flags = MARTLET_OMIT_EMPTY, .json = "nodeName", .description = "The node that has the devices. It cannot be changed."},
     {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "nodeSelector", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[770], .json = "nodeSelector", .description = "The nodes that reach the devices, in exactly one term."},
     {.number = 5, .type = PROTOBUF_C_TYPE_BOOL, .name = "allNodes", .flags = MARTLET_OMIT_EMPTY, .json = "allNodes", .description = "Every node reaches the devices."},
-    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_REPEATED, .message = &messages[1107], .json = "devices", .list_type = "atomic", .description = "At most 128 devices."},
+    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "devices", .flags = MARTLET_REPEATED, .message = &messages[1110], .json = "devices", .list_type = "atomic", .description = "At most 128 devices."},
 };
-static const uint16_t o1136[] = {0, 1, 2, 3, 4, 5};
+static const uint16_t o1139[] = {0, 1, 2, 3, 4, 5};
 
-static const martlet_field f1137[] = {  // k8s.io.api.scheduling.v1.PriorityClass
+static const martlet_field f1140[] = {  // k8s.io.api.scheduling.v1.PriorityClass
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_INT32, .name = "value", .flags = MARTLET_REQUIRED, .json = "value", .description = "The priority. The higher, the sooner. It cannot be changed."},
     {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "globalDefault", .flags = MARTLET_OMIT_EMPTY, .json = "globalDefault", .description = "Whether pods without a class get this one. false by default."},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "description", .flags = MARTLET_OMIT_EMPTY, .json = "description", .description = "When to use the class, for people."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "preemptionPolicy", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER | MARTLET_ENUM_CLOSED, .json = "preemptionPolicy", .enum_values = "PreemptLowerPriority|Never", .description = "PreemptLowerPriority, the default, lets pods displace those of lower priority. Never does not."},
 };
-static const uint16_t o1137[] = {0, 1, 2, 3, 4};
+static const uint16_t o1140[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1138[] = {  // k8s.io.api.scheduling.v1.PriorityClassList
+static const martlet_field f1141[] = {  // k8s.io.api.scheduling.v1.PriorityClassList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1137], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1140], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1138[] = {0, 1};
+static const uint16_t o1141[] = {0, 1};
 
-static const martlet_field f1139[] = {  // k8s.io.api.storage.v1.CSIDriver
+static const martlet_field f1142[] = {  // k8s.io.api.storage.v1.CSIDriver
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1141], .json = "spec", .description = "What the driver needs and can do."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1144], .json = "spec", .description = "What the driver needs and can do."},
 };
-static const uint16_t o1139[] = {0, 1};
+static const uint16_t o1142[] = {0, 1};
 
-static const martlet_field f1140[] = {  // k8s.io.api.storage.v1.CSIDriverList
+static const martlet_field f1143[] = {  // k8s.io.api.storage.v1.CSIDriverList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1139], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1142], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1140[] = {0, 1};
+static const uint16_t o1143[] = {0, 1};
 
-static const martlet_field f1141[] = {  // k8s.io.api.storage.v1.CSIDriverSpec
+static const martlet_field f1144[] = {  // k8s.io.api.storage.v1.CSIDriverSpec
     {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "attachRequired", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "attachRequired", .description = "Whether volumes must be attached to a node before use. true by default. It cannot be changed."},
     {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "podInfoOnMount", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "podInfoOnMount", .description = "Whether the driver is told which pod a volume is mounted for. false by default."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "volumeLifecycleModes", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .json = "volumeLifecycleModes", .list_type = "set", .enum_values = "Persistent|Ephemeral", .description = "Persistent for volumes with a claim, the default; Ephemeral for volumes within a pod. It cannot be changed."},
     {.number = 4, .type = PROTOBUF_C_TYPE_BOOL, .name = "storageCapacity", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "storageCapacity", .feature_gate = "CSIStorageCapacity", .description = "Whether pods are placed by the room that the driver reports in CSIStorageCapacity objects. false by default."},
     {.number = 5, .type = PROTOBUF_C_TYPE_STRING, .name = "fsGroupPolicy", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "fsGroupPolicy", .enum_values = "ReadWriteOnceWithFSType|File|None", .description = "Whether the owner of files is set to a pod's fsGroup: ReadWriteOnceWithFSType, the default, File for always, or None."},
-    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "tokenRequests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1150], .json = "tokenRequests", .list_type = "atomic", .description = "Tokens of the pod's ServiceAccount that the driver gets when it mounts a volume."},
+    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "tokenRequests", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[1153], .json = "tokenRequests", .list_type = "atomic", .description = "Tokens of the pod's ServiceAccount that the driver gets when it mounts a volume."},
     {.number = 7, .type = PROTOBUF_C_TYPE_BOOL, .name = "requiresRepublish", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "requiresRepublish", .description = "Whether the driver is called again from time to time for mounted volumes. false by default."},
     {.number = 8, .type = PROTOBUF_C_TYPE_BOOL, .name = "seLinuxMount", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "seLinuxMount", .feature_gate = "SELinuxMountReadWriteOncePod", .description = "Whether the driver can mount volumes with a label of SELinux. false by default."},
 };
-static const uint16_t o1141[] = {0, 1, 2, 3, 4, 5, 6, 7};
+static const uint16_t o1144[] = {0, 1, 2, 3, 4, 5, 6, 7};
 
-static const martlet_field f1142[] = {  // k8s.io.api.storage.v1.CSINode
+static const martlet_field f1145[] = {  // k8s.io.api.storage.v1.CSINode
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1145], .json = "spec", .description = "The drivers."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1148], .json = "spec", .description = "The drivers."},
 };
-static const uint16_t o1142[] = {0, 1};
+static const uint16_t o1145[] = {0, 1};
 
-static const martlet_field f1143[] = {  // k8s.io.api.storage.v1.CSINodeDriver
+static const martlet_field f1146[] = {  // k8s.io.api.storage.v1.CSINodeDriver
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "name", .flags = MARTLET_REQUIRED, .json = "name", .description = "The driver's name."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeID", .flags = MARTLET_REQUIRED, .json = "nodeID", .description = "The name that the driver has for the node."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "topologyKeys", .flags = MARTLET_REPEATED, .json = "topologyKeys", .list_type = "atomic", .description = "The labels of nodes by which the driver tells places apart."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "allocatable", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1157], .json = "allocatable", .description = "How many volumes of the driver the node can take."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "allocatable", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1160], .json = "allocatable", .description = "How many volumes of the driver the node can take."},
 };
-static const uint16_t o1143[] = {0, 1, 2, 3};
+static const uint16_t o1146[] = {0, 1, 2, 3};
 
-static const martlet_field f1144[] = {  // k8s.io.api.storage.v1.CSINodeList
+static const martlet_field f1147[] = {  // k8s.io.api.storage.v1.CSINodeList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1142], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1145], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1144[] = {0, 1};
+static const uint16_t o1147[] = {0, 1};
 
-static const martlet_field f1145[] = {  // k8s.io.api.storage.v1.CSINodeSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "drivers", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1143], .json = "drivers", .patch_strategy = "merge", .patch_merge_key = "name", .list_type = "map", .list_map_keys = "name", .description = "The drivers."},
+static const martlet_field f1148[] = {  // k8s.io.api.storage.v1.CSINodeSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "drivers", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1146], .json = "drivers", .patch_strategy = "merge", .patch_merge_key = "name", .list_type = "map", .list_map_keys = "name", .description = "The drivers."},
 };
-static const uint16_t o1145[] = {0};
+static const uint16_t o1148[] = {0};
 
-static const martlet_field f1146[] = {  // k8s.io.api.storage.v1.CSIStorageCapacity
+static const martlet_field f1149[] = {  // k8s.io.api.storage.v1.CSIStorageCapacity
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "nodeTopology", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[554], .json = "nodeTopology", .description = "The place, by the labels of its nodes. Empty for all nodes, and none at all when not set."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "storageClassName", .flags = MARTLET_REQUIRED, .json = "storageClassName", .description = "The class."},
     {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "capacity", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[660], .json = "capacity", .description = "How much room there is in all."},
     {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "maximumVolumeSize", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[660], .json = "maximumVolumeSize", .description = "How large one volume can be."},
 };
-static const uint16_t o1146[] = {0, 1, 2, 3, 4};
+static const uint16_t o1149[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1147[] = {  // k8s.io.api.storage.v1.CSIStorageCapacityList
+static const martlet_field f1150[] = {  // k8s.io.api.storage.v1.CSIStorageCapacityList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1146], .json = "items", .description = "The objects of the list."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1149], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1147[] = {0, 1};
+static const uint16_t o1150[] = {0, 1};
 
-static const martlet_field f1148[] = {  // k8s.io.api.storage.v1.StorageClass
+static const martlet_field f1151[] = {  // k8s.io.api.storage.v1.StorageClass
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "provisioner", .flags = MARTLET_REQUIRED, .json = "provisioner", .description = "The name of the provisioner."},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "parameters", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "parameters", .description = "Further properties of the volumes, for the provisioner."},
@@ -8072,224 +8092,237 @@ static const martlet_field f1148[] = {  // k8s.io.api.storage.v1.StorageClass
     {.number = 7, .type = PROTOBUF_C_TYPE_STRING, .name = "volumeBindingMode", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER | MARTLET_ENUM_CLOSED, .json = "volumeBindingMode", .enum_values = "Immediate|WaitForFirstConsumer", .description = "Immediate, the default, makes a volume at once; WaitForFirstConsumer when a pod that uses it has been placed."},
     {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "allowedTopologies", .flags = MARTLET_OMIT_EMPTY | MARTLET_REPEATED, .message = &messages[877], .json = "allowedTopologies", .list_type = "atomic", .description = "The places in which volumes may be made. All when empty."},
 };
-static const uint16_t o1148[] = {0, 1, 2, 3, 4, 5, 6, 7};
+static const uint16_t o1151[] = {0, 1, 2, 3, 4, 5, 6, 7};
 
-static const martlet_field f1149[] = {  // k8s.io.api.storage.v1.StorageClassList
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1148], .json = "items", .description = "The objects of the list."},
-};
-static const uint16_t o1149[] = {0, 1};
-
-static const martlet_field f1150[] = {  // k8s.io.api.storage.v1.TokenRequest
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "audience", .flags = MARTLET_REQUIRED, .json = "audience", .description = "Who the token is for. The API server when empty."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_INT64, .name = "expirationSeconds", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "expirationSeconds", .description = "How many seconds the token is valid. An hour by default; at least 600."},
-};
-static const uint16_t o1150[] = {0, 1};
-
-static const martlet_field f1151[] = {  // k8s.io.api.storage.v1.VolumeAttachment
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1154], .json = "spec", .description = "The volume and the node."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1155], .json = "status", .description = "Whether the volume is attached."},
-};
-static const uint16_t o1151[] = {0, 1, 2};
-
-static const martlet_field f1152[] = {  // k8s.io.api.storage.v1.VolumeAttachmentList
+static const martlet_field f1152[] = {  // k8s.io.api.storage.v1.StorageClassList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
     {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1151], .json = "items", .description = "The objects of the list."},
 };
 static const uint16_t o1152[] = {0, 1};
 
-static const martlet_field f1153[] = {  // k8s.io.api.storage.v1.VolumeAttachmentSource
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "persistentVolumeName", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "persistentVolumeName", .description = "The name of a PersistentVolume."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "inlineVolumeSpec", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[788], .json = "inlineVolumeSpec", .description = "A volume that has no object of its own. Only for volumes moved over to CSI."},
+static const martlet_field f1153[] = {  // k8s.io.api.storage.v1.TokenRequest
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "audience", .flags = MARTLET_REQUIRED, .json = "audience", .description = "Who the token is for. The API server when empty."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_INT64, .name = "expirationSeconds", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "expirationSeconds", .description = "How many seconds the token is valid. An hour by default; at least 600."},
 };
 static const uint16_t o1153[] = {0, 1};
 
-static const martlet_field f1154[] = {  // k8s.io.api.storage.v1.VolumeAttachmentSpec
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "attacher", .flags = MARTLET_REQUIRED, .json = "attacher", .description = "The driver that does it."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "source", .flags = MARTLET_REQUIRED, .message = &messages[1153], .json = "source", .description = "The volume."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeName", .flags = MARTLET_REQUIRED, .json = "nodeName", .description = "The node."},
+static const martlet_field f1154[] = {  // k8s.io.api.storage.v1.VolumeAttachment
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "spec", .flags = MARTLET_REQUIRED, .message = &messages[1157], .json = "spec", .description = "The volume and the node."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .flags = MARTLET_OMIT_EMPTY, .message = &messages[1158], .json = "status", .description = "Whether the volume is attached."},
 };
 static const uint16_t o1154[] = {0, 1, 2};
 
-static const martlet_field f1155[] = {  // k8s.io.api.storage.v1.VolumeAttachmentStatus
-    {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "attached", .flags = MARTLET_REQUIRED, .json = "attached", .description = "Whether the volume is attached."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "attachmentMetadata", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "attachmentMetadata", .description = "What the driver told about the attachment, for mounting."},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "attachError", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1156], .json = "attachError", .description = "What went wrong last at attaching."},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "detachError", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1156], .json = "detachError", .description = "What went wrong last at detaching."},
+static const martlet_field f1155[] = {  // k8s.io.api.storage.v1.VolumeAttachmentList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1154], .json = "items", .description = "The objects of the list."},
 };
-static const uint16_t o1155[] = {0, 1, 2, 3};
+static const uint16_t o1155[] = {0, 1};
 
-static const martlet_field f1156[] = {  // k8s.io.api.storage.v1.VolumeError
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "time", .flags = MARTLET_OMIT_EMPTY, .message = &messages[574], .json = "time", .description = "When it did."},
-    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "message", .flags = MARTLET_OMIT_EMPTY, .json = "message", .description = "What it was. It must not hold secrets."},
+static const martlet_field f1156[] = {  // k8s.io.api.storage.v1.VolumeAttachmentSource
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "persistentVolumeName", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "persistentVolumeName", .description = "The name of a PersistentVolume."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "inlineVolumeSpec", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[788], .json = "inlineVolumeSpec", .description = "A volume that has no object of its own. Only for volumes moved over to CSI."},
 };
 static const uint16_t o1156[] = {0, 1};
 
-static const martlet_field f1157[] = {  // k8s.io.api.storage.v1.VolumeNodeResources
+static const martlet_field f1157[] = {  // k8s.io.api.storage.v1.VolumeAttachmentSpec
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "attacher", .flags = MARTLET_REQUIRED, .json = "attacher", .description = "The driver that does it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "source", .flags = MARTLET_REQUIRED, .message = &messages[1156], .json = "source", .description = "The volume."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "nodeName", .flags = MARTLET_REQUIRED, .json = "nodeName", .description = "The node."},
+};
+static const uint16_t o1157[] = {0, 1, 2};
+
+static const martlet_field f1158[] = {  // k8s.io.api.storage.v1.VolumeAttachmentStatus
+    {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "attached", .flags = MARTLET_REQUIRED, .json = "attached", .description = "Whether the volume is attached."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "attachmentMetadata", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "attachmentMetadata", .description = "What the driver told about the attachment, for mounting."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "attachError", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1159], .json = "attachError", .description = "What went wrong last at attaching."},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "detachError", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .message = &messages[1159], .json = "detachError", .description = "What went wrong last at detaching."},
+};
+static const uint16_t o1158[] = {0, 1, 2, 3};
+
+static const martlet_field f1159[] = {  // k8s.io.api.storage.v1.VolumeError
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "time", .flags = MARTLET_OMIT_EMPTY, .message = &messages[574], .json = "time", .description = "When it did."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "message", .flags = MARTLET_OMIT_EMPTY, .json = "message", .description = "What it was. It must not hold secrets."},
+};
+static const uint16_t o1159[] = {0, 1};
+
+static const martlet_field f1160[] = {  // k8s.io.api.storage.v1.VolumeNodeResources
     {.number = 1, .type = PROTOBUF_C_TYPE_INT32, .name = "count", .flags = MARTLET_OMIT_EMPTY | MARTLET_POINTER, .json = "count", .description = "The number. No limit when not set."},
 };
-static const uint16_t o1157[] = {0};
+static const uint16_t o1160[] = {0};
 
-static const martlet_field f1158[] = {  // martlet.unstructured.Object
+static const martlet_field f1161[] = {  // k8s.io.api.storage.v1beta1.VolumeAttributesClass
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[561], .json = "metadata", .description = "The object's name, namespace, labels, annotations and what the server keeps about it."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "driverName", .flags = MARTLET_REQUIRED, .json = "driverName", .description = "The CSI driver that understands the parameters. It cannot be changed."},
+    {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "parameters", .flags = MARTLET_OMIT_EMPTY | MARTLET_MAP, .json = "parameters", .description = "The settings, in the driver's terms: at least one. They cannot be changed; a claim moves to another class instead."},
+};
+static const uint16_t o1161[] = {0, 1, 2};
+
+static const martlet_field f1162[] = {  // k8s.io.api.storage.v1beta1.VolumeAttributesClassList
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_OMIT_EMPTY, .message = &messages[557], .json = "metadata", .description = "The version of the list, and where a further page of it begins."},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REQUIRED | MARTLET_REPEATED, .message = &messages[1161], .json = "items", .description = "The objects of the list."},
+};
+static const uint16_t o1162[] = {0, 1};
+
+static const martlet_field f1163[] = {  // martlet.unstructured.Object
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .message = &messages[561]},
     {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "members", .flags = MARTLET_MAP},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "apiVersion"},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "kind"},
 };
-static const uint16_t o1158[] = {0, 1, 2, 3};
+static const uint16_t o1163[] = {0, 1, 2, 3};
 
-static const martlet_field f1159[] = {  // martlet.unstructured.ObjectList
+static const martlet_field f1164[] = {  // martlet.unstructured.ObjectList
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .message = &messages[557]},
-    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REPEATED, .message = &messages[1158]},
+    {.number = 2, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "items", .flags = MARTLET_REPEATED, .message = &messages[1163]},
     {.number = 3, .type = PROTOBUF_C_TYPE_STRING, .name = "apiVersion"},
     {.number = 4, .type = PROTOBUF_C_TYPE_STRING, .name = "kind"},
 };
-static const uint16_t o1159[] = {0, 1, 2, 3};
+static const uint16_t o1164[] = {0, 1, 2, 3};
 
-static const martlet_field f1160[] = {  // martlet.store.Entry
+static const martlet_field f1165[] = {  // martlet.store.Entry
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
     {.number = 3, .type = PROTOBUF_C_TYPE_UINT32, .name = "kind"},
     {.number = 4, .type = PROTOBUF_C_TYPE_BYTES, .name = "data"},
 };
-static const uint16_t o1160[] = {0, 1, 2, 3};
+static const uint16_t o1165[] = {0, 1, 2, 3};
 
-static const martlet_field f1161[] = {  // martlet.store.VoteRequest
+static const martlet_field f1166[] = {  // martlet.store.VoteRequest
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "last_term"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BOOL, .name = "trial"},
     {.number = 4, .type = PROTOBUF_C_TYPE_BOOL, .name = "transfer"},
 };
-static const uint16_t o1161[] = {0, 1, 2, 3};
+static const uint16_t o1166[] = {0, 1, 2, 3};
 
-static const martlet_field f1162[] = {  // martlet.store.VoteResponse
+static const martlet_field f1167[] = {  // martlet.store.VoteResponse
     {.number = 1, .type = PROTOBUF_C_TYPE_BOOL, .name = "granted"},
     {.number = 2, .type = PROTOBUF_C_TYPE_BOOL, .name = "trial"},
 };
-static const uint16_t o1162[] = {0, 1};
+static const uint16_t o1167[] = {0, 1};
 
-static const martlet_field f1163[] = {  // martlet.store.Append
+static const martlet_field f1168[] = {  // martlet.store.Append
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_term"},
-    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "entries", .flags = MARTLET_REPEATED, .message = &messages[1160]},
+    {.number = 3, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "entries", .flags = MARTLET_REPEATED, .message = &messages[1165]},
     {.number = 4, .type = PROTOBUF_C_TYPE_UINT64, .name = "commit_index"},
 };
-static const uint16_t o1163[] = {0, 1, 2, 3};
+static const uint16_t o1168[] = {0, 1, 2, 3};
 
-static const martlet_field f1164[] = {  // martlet.store.AppendAccepted
+static const martlet_field f1169[] = {  // martlet.store.AppendAccepted
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "match_index"},
-};
-static const uint16_t o1164[] = {0};
-
-static const martlet_field f1165[] = {  // martlet.store.AppendRejected
-    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_index"},
-    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "hint_index"},
-};
-static const uint16_t o1165[] = {0, 1};
-
-static const martlet_field f1166[] = {  // martlet.store.Heartbeat
-    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "commit_index"},
-    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
-};
-static const uint16_t o1166[] = {0, 1};
-
-static const martlet_field f1167[] = {  // martlet.store.HeartbeatResponse
-    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
-};
-static const uint16_t o1167[] = {0};
-
-static const martlet_field f1168[] = {  // martlet.store.Proposal
-    {.number = 1, .type = PROTOBUF_C_TYPE_BYTES, .name = "data", .flags = MARTLET_REPEATED},
-};
-static const uint16_t o1168[] = {0};
-
-static const martlet_field f1169[] = {  // martlet.store.ReadRequest
-    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
 };
 static const uint16_t o1169[] = {0};
 
-static const martlet_field f1170[] = {  // martlet.store.ReadResponse
-    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
-    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
+static const martlet_field f1170[] = {  // martlet.store.AppendRejected
+    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "previous_index"},
+    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "hint_index"},
 };
 static const uint16_t o1170[] = {0, 1};
 
-static const martlet_field f1171[] = {  // martlet.store.Snapshot
+static const martlet_field f1171[] = {  // martlet.store.Heartbeat
+    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "commit_index"},
+    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
+};
+static const uint16_t o1171[] = {0, 1};
+
+static const martlet_field f1172[] = {  // martlet.store.HeartbeatResponse
+    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "round"},
+};
+static const uint16_t o1172[] = {0};
+
+static const martlet_field f1173[] = {  // martlet.store.Proposal
+    {.number = 1, .type = PROTOBUF_C_TYPE_BYTES, .name = "data", .flags = MARTLET_REPEATED},
+};
+static const uint16_t o1173[] = {0};
+
+static const martlet_field f1174[] = {  // martlet.store.ReadRequest
+    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
+};
+static const uint16_t o1174[] = {0};
+
+static const martlet_field f1175[] = {  // martlet.store.ReadResponse
+    {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "id"},
+    {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
+};
+static const uint16_t o1175[] = {0, 1};
+
+static const martlet_field f1176[] = {  // martlet.store.Snapshot
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "index"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BYTES, .name = "membership"},
 };
-static const uint16_t o1171[] = {0, 1, 2};
+static const uint16_t o1176[] = {0, 1, 2};
 
-static const martlet_field f1173[] = {  // martlet.store.RaftMessage
+static const martlet_field f1178[] = {  // martlet.store.RaftMessage
     {.number = 1, .type = PROTOBUF_C_TYPE_UINT64, .name = "from"},
     {.number = 2, .type = PROTOBUF_C_TYPE_UINT64, .name = "to"},
     {.number = 3, .type = PROTOBUF_C_TYPE_UINT64, .name = "term"},
-    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1161]},
-    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1162]},
-    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1163]},
-    {.number = 7, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_accepted", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1164]},
-    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_rejected", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1165]},
-    {.number = 9, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1166]},
-    {.number = 10, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1167]},
-    {.number = 11, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "proposal", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1168]},
-    {.number = 12, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1169]},
-    {.number = 13, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1170]},
-    {.number = 14, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "snapshot", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1171]},
-    {.number = 15, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timeout_now", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1172]},
+    {.number = 4, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1166]},
+    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "vote_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1167]},
+    {.number = 6, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1168]},
+    {.number = 7, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_accepted", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1169]},
+    {.number = 8, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "append_rejected", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1170]},
+    {.number = 9, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1171]},
+    {.number = 10, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "heartbeat_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1172]},
+    {.number = 11, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "proposal", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1173]},
+    {.number = 12, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_request", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1174]},
+    {.number = 13, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "read_response", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1175]},
+    {.number = 14, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "snapshot", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1176]},
+    {.number = 15, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "timeout_now", .flags = MARTLET_POINTER, .oneof = 1, .message = &messages[1177]},
 };
-static const uint16_t o1173[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
+static const uint16_t o1178[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14};
 
-static const martlet_field f1174[] = {  // martlet.store.RaftBatch
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "messages", .flags = MARTLET_REPEATED, .message = &messages[1173]},
-};
-static const uint16_t o1174[] = {0};
-
-static const martlet_field f1176[] = {  // martlet.store.SnapshotChunk
-    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "announcement", .message = &messages[1173]},
-    {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "data"},
-    {.number = 3, .type = PROTOBUF_C_TYPE_UINT32, .name = "checksum"},
-};
-static const uint16_t o1176[] = {0, 1, 2};
-
-static const martlet_field f1178[] = {  // martlet.store.LeaseRenewal
-    {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "id"},
-};
-static const uint16_t o1178[] = {0};
-
-static const martlet_field f1179[] = {  // martlet.store.LeaseRemainder
-    {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "ttl"},
+static const martlet_field f1179[] = {  // martlet.store.RaftBatch
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "messages", .flags = MARTLET_REPEATED, .message = &messages[1178]},
 };
 static const uint16_t o1179[] = {0};
 
-static const martlet_field f1180[] = {  // ttrpc.Request
+static const martlet_field f1181[] = {  // martlet.store.SnapshotChunk
+    {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "announcement", .message = &messages[1178]},
+    {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "data"},
+    {.number = 3, .type = PROTOBUF_C_TYPE_UINT32, .name = "checksum"},
+};
+static const uint16_t o1181[] = {0, 1, 2};
+
+static const martlet_field f1183[] = {  // martlet.store.LeaseRenewal
+    {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "id"},
+};
+static const uint16_t o1183[] = {0};
+
+static const martlet_field f1184[] = {  // martlet.store.LeaseRemainder
+    {.number = 1, .type = PROTOBUF_C_TYPE_INT64, .name = "ttl"},
+};
+static const uint16_t o1184[] = {0};
+
+static const martlet_field f1185[] = {  // ttrpc.Request
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "service"},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "method"},
     {.number = 3, .type = PROTOBUF_C_TYPE_BYTES, .name = "payload"},
     {.number = 4, .type = PROTOBUF_C_TYPE_INT64, .name = "timeout_nano"},
-    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_REPEATED, .message = &messages[1183]},
+    {.number = 5, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "metadata", .flags = MARTLET_REPEATED, .message = &messages[1188]},
 };
-static const uint16_t o1180[] = {0, 1, 2, 3, 4};
+static const uint16_t o1185[] = {0, 1, 2, 3, 4};
 
-static const martlet_field f1181[] = {  // ttrpc.Response
+static const martlet_field f1186[] = {  // ttrpc.Response
     {.number = 1, .type = PROTOBUF_C_TYPE_MESSAGE, .name = "status", .message = &messages[490]},
     {.number = 2, .type = PROTOBUF_C_TYPE_BYTES, .name = "payload"},
 };
-static const uint16_t o1181[] = {0, 1};
+static const uint16_t o1186[] = {0, 1};
 
-static const martlet_field f1182[] = {  // ttrpc.StringList
+static const martlet_field f1187[] = {  // ttrpc.StringList
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "list", .flags = MARTLET_REPEATED},
 };
-static const uint16_t o1182[] = {0};
+static const uint16_t o1187[] = {0};
 
-static const martlet_field f1183[] = {  // ttrpc.KeyValue
+static const martlet_field f1188[] = {  // ttrpc.KeyValue
     {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "key"},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "value"},
 };
-static const uint16_t o1183[] = {0, 1};
+static const uint16_t o1188[] = {0, 1};
 
-static const martlet_message messages[1184] = {
+static const martlet_message messages[1189] = {
     {.name = "martlet.cloud.v1.GetProviderInfoRequest", .short_name = "GetProviderInfoRequest", .descriptor = &martlet__cloud__v1__get_provider_info_request__descriptor},
     {.name = "martlet.cloud.v1.GetProviderInfoResponse", .short_name = "GetProviderInfoResponse", .descriptor = &martlet__cloud__v1__get_provider_info_response__descriptor, .fields = f1, .json_order = o1, .field_count = 4},
     {.name = "martlet.cloud.v1.NodeAddress", .short_name = "NodeAddress", .descriptor = &martlet__cloud__v1__node_address__descriptor, .fields = f2, .json_order = o2, .field_count = 2},
@@ -9303,178 +9336,183 @@ static const martlet_message messages[1184] = {
     {.name = "k8s.io.api.certificates.v1.CertificateSigningRequestSpec", .short_name = "CertificateSigningRequestSpec", .descriptor = &k8s__io__api__certificates__v1__certificate_signing_request_spec__descriptor, .fields = f1010, .json_order = o1010, .field_count = 8, .openapi = "io.k8s.api.certificates.v1.CertificateSigningRequestSpec", .description = "What certificate is wanted, and by whom. It cannot be changed."},
     {.name = "k8s.io.api.certificates.v1.CertificateSigningRequestStatus", .short_name = "CertificateSigningRequestStatus", .descriptor = &k8s__io__api__certificates__v1__certificate_signing_request_status__descriptor, .fields = f1011, .json_order = o1011, .field_count = 2, .openapi = "io.k8s.api.certificates.v1.CertificateSigningRequestStatus", .description = "Whether a request is approved, and the certificate."},
     {.name = "k8s.io.api.certificates.v1.ExtraValue", .short_name = "ExtraValue", .descriptor = &k8s__io__api__certificates__v1__extra_value__descriptor, .fields = f1012, .json_order = o1012, .field_count = 1, .json_form = "array-of-string", .openapi = "io.k8s.api.certificates.v1.ExtraValue", .description = "Further values about a user under one key."},
-    {.name = "k8s.io.api.coordination.v1.Lease", .short_name = "Lease", .descriptor = &k8s__io__api__coordination__v1__lease__descriptor, .fields = f1013, .json_order = o1013, .field_count = 2, .type_meta = 1, .group = "coordination.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.coordination.v1.Lease", .description = "Says who holds something, and until when. Used for the election of leaders and the heartbeats of nodes."},
-    {.name = "k8s.io.api.coordination.v1.LeaseList", .short_name = "LeaseList", .descriptor = &k8s__io__api__coordination__v1__lease_list__descriptor, .fields = f1014, .json_order = o1014, .field_count = 2, .type_meta = 1, .group = "coordination.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.coordination.v1.LeaseList", .description = "A list of Lease objects."},
-    {.name = "k8s.io.api.coordination.v1.LeaseSpec", .short_name = "LeaseSpec", .descriptor = &k8s__io__api__coordination__v1__lease_spec__descriptor, .fields = f1015, .json_order = o1015, .field_count = 7, .openapi = "io.k8s.api.coordination.v1.LeaseSpec", .description = "The holder of a lease, and the times."},
-    {.name = "k8s.io.api.discovery.v1.Endpoint", .short_name = "Endpoint", .descriptor = &k8s__io__api__discovery__v1__endpoint__descriptor, .fields = f1016, .json_order = o1016, .field_count = 8, .openapi = "io.k8s.api.discovery.v1.Endpoint", .description = "One endpoint of a Service."},
-    {.name = "k8s.io.api.discovery.v1.EndpointConditions", .short_name = "EndpointConditions", .descriptor = &k8s__io__api__discovery__v1__endpoint_conditions__descriptor, .fields = f1017, .json_order = o1017, .field_count = 3, .openapi = "io.k8s.api.discovery.v1.EndpointConditions", .description = "How an endpoint is."},
-    {.name = "k8s.io.api.discovery.v1.EndpointHints", .short_name = "EndpointHints", .descriptor = &k8s__io__api__discovery__v1__endpoint_hints__descriptor, .fields = f1018, .json_order = o1018, .field_count = 1, .openapi = "io.k8s.api.discovery.v1.EndpointHints", .description = "From where an endpoint should be used."},
-    {.name = "k8s.io.api.discovery.v1.EndpointPort", .short_name = "EndpointPort", .descriptor = &k8s__io__api__discovery__v1__endpoint_port__descriptor, .fields = f1019, .json_order = o1019, .field_count = 4, .map_type = "atomic", .openapi = "io.k8s.api.discovery.v1.EndpointPort", .description = "A port of the endpoints."},
-    {.name = "k8s.io.api.discovery.v1.EndpointSlice", .short_name = "EndpointSlice", .descriptor = &k8s__io__api__discovery__v1__endpoint_slice__descriptor, .fields = f1020, .json_order = o1020, .field_count = 4, .type_meta = 1, .group = "discovery.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.discovery.v1.EndpointSlice", .description = "A part of the endpoints of a Service."},
-    {.name = "k8s.io.api.discovery.v1.EndpointSliceList", .short_name = "EndpointSliceList", .descriptor = &k8s__io__api__discovery__v1__endpoint_slice_list__descriptor, .fields = f1021, .json_order = o1021, .field_count = 2, .type_meta = 1, .group = "discovery.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.discovery.v1.EndpointSliceList", .description = "A list of EndpointSlice objects."},
-    {.name = "k8s.io.api.discovery.v1.ForZone", .short_name = "ForZone", .descriptor = &k8s__io__api__discovery__v1__for_zone__descriptor, .fields = f1022, .json_order = o1022, .field_count = 1, .openapi = "io.k8s.api.discovery.v1.ForZone", .description = "A zone."},
-    {.name = "k8s.io.api.events.v1.Event", .short_name = "Event", .descriptor = &k8s__io__api__events__v1__event__descriptor, .fields = f1023, .json_order = o1023, .field_count = 15, .type_meta = 1, .group = "events.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.events.v1.Event", .description = "Something that happened to an object. Events are kept for a short time only, and may be lost."},
-    {.name = "k8s.io.api.events.v1.EventList", .short_name = "EventList", .descriptor = &k8s__io__api__events__v1__event_list__descriptor, .fields = f1024, .json_order = o1024, .field_count = 2, .type_meta = 1, .group = "events.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.events.v1.EventList", .description = "A list of Event objects."},
-    {.name = "k8s.io.api.events.v1.EventSeries", .short_name = "EventSeries", .descriptor = &k8s__io__api__events__v1__event_series__descriptor, .fields = f1025, .json_order = o1025, .field_count = 2, .openapi = "io.k8s.api.events.v1.EventSeries", .description = "A repetition of the same event."},
-    {.name = "k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration", .short_name = "ExemptPriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__exempt_priority_level_configuration__descriptor, .fields = f1026, .json_order = o1026, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration", .description = "The share of requests that are never held up."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod", .short_name = "FlowDistinguisherMethod", .descriptor = &k8s__io__api__flowcontrol__v1__flow_distinguisher_method__descriptor, .fields = f1027, .json_order = o1027, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod", .description = "How requests are told apart."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowSchema", .short_name = "FlowSchema", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema__descriptor, .fields = f1028, .json_order = o1028, .field_count = 3, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.flowcontrol.v1.FlowSchema", .description = "Assigns requests to a priority level, and tells the flows among them apart."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaCondition", .short_name = "FlowSchemaCondition", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_condition__descriptor, .fields = f1029, .json_order = o1029, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaCondition", .description = "One observation about the state of a FlowSchema."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaList", .short_name = "FlowSchemaList", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_list__descriptor, .fields = f1030, .json_order = o1030, .field_count = 2, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaList", .description = "A list of FlowSchema objects."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaSpec", .short_name = "FlowSchemaSpec", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_spec__descriptor, .fields = f1031, .json_order = o1031, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaSpec", .description = "Which requests belong to a schema, and where they go."},
-    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaStatus", .short_name = "FlowSchemaStatus", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_status__descriptor, .fields = f1032, .json_order = o1032, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaStatus", .description = "The state of a schema."},
-    {.name = "k8s.io.api.flowcontrol.v1.GroupSubject", .short_name = "GroupSubject", .descriptor = &k8s__io__api__flowcontrol__v1__group_subject__descriptor, .fields = f1033, .json_order = o1033, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.GroupSubject", .description = "A group of users."},
-    {.name = "k8s.io.api.flowcontrol.v1.LimitResponse", .short_name = "LimitResponse", .descriptor = &k8s__io__api__flowcontrol__v1__limit_response__descriptor, .fields = f1034, .json_order = o1034, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.LimitResponse", .description = "What becomes of requests that cannot run at once."},
-    {.name = "k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration", .short_name = "LimitedPriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__limited_priority_level_configuration__descriptor, .fields = f1035, .json_order = o1035, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration", .description = "The share of requests, and what becomes of more."},
-    {.name = "k8s.io.api.flowcontrol.v1.NonResourcePolicyRule", .short_name = "NonResourcePolicyRule", .descriptor = &k8s__io__api__flowcontrol__v1__non_resource_policy_rule__descriptor, .fields = f1036, .json_order = o1036, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.NonResourcePolicyRule", .description = "Requests for paths that are no resources."},
-    {.name = "k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects", .short_name = "PolicyRulesWithSubjects", .descriptor = &k8s__io__api__flowcontrol__v1__policy_rules_with_subjects__descriptor, .fields = f1037, .json_order = o1037, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects", .description = "Requests by who sends them and what they are for."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration", .short_name = "PriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration__descriptor, .fields = f1038, .json_order = o1038, .field_count = 3, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration", .description = "A share of the server, with queues for requests."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition", .short_name = "PriorityLevelConfigurationCondition", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_condition__descriptor, .fields = f1039, .json_order = o1039, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition", .description = "One observation about the state of a PriorityLevelConfiguration."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList", .short_name = "PriorityLevelConfigurationList", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_list__descriptor, .fields = f1040, .json_order = o1040, .field_count = 2, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationList", .description = "A list of PriorityLevelConfiguration objects."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference", .short_name = "PriorityLevelConfigurationReference", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_reference__descriptor, .fields = f1041, .json_order = o1041, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference", .description = "Names a priority level."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec", .short_name = "PriorityLevelConfigurationSpec", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_spec__descriptor, .fields = f1042, .json_order = o1042, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec", .description = "A share of the server."},
-    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus", .short_name = "PriorityLevelConfigurationStatus", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_status__descriptor, .fields = f1043, .json_order = o1043, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus", .description = "The state of a priority level."},
-    {.name = "k8s.io.api.flowcontrol.v1.QueuingConfiguration", .short_name = "QueuingConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__queuing_configuration__descriptor, .fields = f1044, .json_order = o1044, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.QueuingConfiguration", .description = "Queues for requests."},
-    {.name = "k8s.io.api.flowcontrol.v1.ResourcePolicyRule", .short_name = "ResourcePolicyRule", .descriptor = &k8s__io__api__flowcontrol__v1__resource_policy_rule__descriptor, .fields = f1045, .json_order = o1045, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.ResourcePolicyRule", .description = "Requests for resources."},
-    {.name = "k8s.io.api.flowcontrol.v1.ServiceAccountSubject", .short_name = "ServiceAccountSubject", .descriptor = &k8s__io__api__flowcontrol__v1__service_account_subject__descriptor, .fields = f1046, .json_order = o1046, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.ServiceAccountSubject", .description = "A ServiceAccount."},
-    {.name = "k8s.io.api.flowcontrol.v1.Subject", .short_name = "Subject", .descriptor = &k8s__io__api__flowcontrol__v1__subject__descriptor, .fields = f1047, .json_order = o1047, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.Subject", .description = "Who sends requests. Besides kind, just the member that it names is set."},
-    {.name = "k8s.io.api.flowcontrol.v1.UserSubject", .short_name = "UserSubject", .descriptor = &k8s__io__api__flowcontrol__v1__user_subject__descriptor, .fields = f1048, .json_order = o1048, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.UserSubject", .description = "A user."},
-    {.name = "k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList", .short_name = "PartialObjectMetadataList", .descriptor = &k8s__io__apimachinery__pkg__apis__meta__v1beta1__partial_object_metadata_list__descriptor, .fields = f1049, .json_order = o1049, .field_count = 2, .type_meta = 1, .group = "meta.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList", .description = "A list of PartialObjectMetadata objects."},
-    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics", .short_name = "ContainerMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__container_metrics__descriptor, .fields = f1050, .json_order = o1050, .field_count = 2, .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics", .description = "What a container uses."},
-    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics", .short_name = "NodeMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__node_metrics__descriptor, .fields = f1051, .json_order = o1051, .field_count = 4, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.NodeMetrics", .description = "What a node uses."},
-    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList", .short_name = "NodeMetricsList", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__node_metrics_list__descriptor, .fields = f1052, .json_order = o1052, .field_count = 2, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList", .description = "A list of NodeMetrics objects."},
-    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics", .short_name = "PodMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__pod_metrics__descriptor, .fields = f1053, .json_order = o1053, .field_count = 4, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.PodMetrics", .description = "What a pod uses."},
-    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList", .short_name = "PodMetricsList", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__pod_metrics_list__descriptor, .fields = f1054, .json_order = o1054, .field_count = 2, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.PodMetricsList", .description = "A list of PodMetrics objects."},
-    {.name = "k8s.io.api.networking.v1.HTTPIngressPath", .short_name = "HTTPIngressPath", .descriptor = &k8s__io__api__networking__v1__httpingress_path__descriptor, .fields = f1055, .json_order = o1055, .field_count = 3, .openapi = "io.k8s.api.networking.v1.HTTPIngressPath", .description = "Where requests for a path go."},
-    {.name = "k8s.io.api.networking.v1.HTTPIngressRuleValue", .short_name = "HTTPIngressRuleValue", .descriptor = &k8s__io__api__networking__v1__httpingress_rule_value__descriptor, .fields = f1056, .json_order = o1056, .field_count = 1, .openapi = "io.k8s.api.networking.v1.HTTPIngressRuleValue", .description = "Where HTTP requests go, by path."},
-    {.name = "k8s.io.api.networking.v1.IPBlock", .short_name = "IPBlock", .descriptor = &k8s__io__api__networking__v1__ipblock__descriptor, .fields = f1057, .json_order = o1057, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IPBlock", .description = "A range of addresses."},
-    {.name = "k8s.io.api.networking.v1.Ingress", .short_name = "Ingress", .descriptor = &k8s__io__api__networking__v1__ingress__descriptor, .fields = f1058, .json_order = o1058, .field_count = 3, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.Ingress", .description = "Leads HTTP requests from outside to Services, by host and path."},
-    {.name = "k8s.io.api.networking.v1.IngressBackend", .short_name = "IngressBackend", .descriptor = &k8s__io__api__networking__v1__ingress_backend__descriptor, .fields = f1059, .json_order = o1059, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressBackend", .description = "Where requests go. Just one member is set."},
-    {.name = "k8s.io.api.networking.v1.IngressClass", .short_name = "IngressClass", .descriptor = &k8s__io__api__networking__v1__ingress_class__descriptor, .fields = f1060, .json_order = o1060, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.IngressClass", .description = "A kind of Ingress, with the controller in charge."},
-    {.name = "k8s.io.api.networking.v1.IngressClassList", .short_name = "IngressClassList", .descriptor = &k8s__io__api__networking__v1__ingress_class_list__descriptor, .fields = f1061, .json_order = o1061, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.IngressClassList", .description = "A list of IngressClass objects."},
-    {.name = "k8s.io.api.networking.v1.IngressClassParametersReference", .short_name = "IngressClassParametersReference", .descriptor = &k8s__io__api__networking__v1__ingress_class_parameters_reference__descriptor, .fields = f1062, .json_order = o1062, .field_count = 5, .openapi = "io.k8s.api.networking.v1.IngressClassParametersReference", .description = "Names an object with further settings of a class."},
-    {.name = "k8s.io.api.networking.v1.IngressClassSpec", .short_name = "IngressClassSpec", .descriptor = &k8s__io__api__networking__v1__ingress_class_spec__descriptor, .fields = f1063, .json_order = o1063, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressClassSpec", .description = "The controller of a class."},
-    {.name = "k8s.io.api.networking.v1.IngressList", .short_name = "IngressList", .descriptor = &k8s__io__api__networking__v1__ingress_list__descriptor, .fields = f1064, .json_order = o1064, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.IngressList", .description = "A list of Ingress objects."},
-    {.name = "k8s.io.api.networking.v1.IngressLoadBalancerIngress", .short_name = "IngressLoadBalancerIngress", .descriptor = &k8s__io__api__networking__v1__ingress_load_balancer_ingress__descriptor, .fields = f1065, .json_order = o1065, .field_count = 3, .openapi = "io.k8s.api.networking.v1.IngressLoadBalancerIngress", .description = "One way from outside."},
-    {.name = "k8s.io.api.networking.v1.IngressLoadBalancerStatus", .short_name = "IngressLoadBalancerStatus", .descriptor = &k8s__io__api__networking__v1__ingress_load_balancer_status__descriptor, .fields = f1066, .json_order = o1066, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressLoadBalancerStatus", .description = "The state of a load balancer."},
-    {.name = "k8s.io.api.networking.v1.IngressPortStatus", .short_name = "IngressPortStatus", .descriptor = &k8s__io__api__networking__v1__ingress_port_status__descriptor, .fields = f1067, .json_order = o1067, .field_count = 3, .openapi = "io.k8s.api.networking.v1.IngressPortStatus", .description = "How one port of a load balancer is."},
-    {.name = "k8s.io.api.networking.v1.IngressRule", .short_name = "IngressRule", .descriptor = &k8s__io__api__networking__v1__ingress_rule__descriptor, .fields = f1068, .json_order = o1068, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressRule", .description = "Where requests for a host go."},
-    {.name = "k8s.io.api.networking.v1.IngressRuleValue", .short_name = "IngressRuleValue", .descriptor = &k8s__io__api__networking__v1__ingress_rule_value__descriptor, .fields = f1069, .json_order = o1069, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressRuleValue", .description = "Where requests go."},
-    {.name = "k8s.io.api.networking.v1.IngressServiceBackend", .short_name = "IngressServiceBackend", .descriptor = &k8s__io__api__networking__v1__ingress_service_backend__descriptor, .fields = f1070, .json_order = o1070, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressServiceBackend", .description = "A port of a Service."},
-    {.name = "k8s.io.api.networking.v1.IngressSpec", .short_name = "IngressSpec", .descriptor = &k8s__io__api__networking__v1__ingress_spec__descriptor, .fields = f1071, .json_order = o1071, .field_count = 4, .openapi = "io.k8s.api.networking.v1.IngressSpec", .description = "Which requests go where."},
-    {.name = "k8s.io.api.networking.v1.IngressStatus", .short_name = "IngressStatus", .descriptor = &k8s__io__api__networking__v1__ingress_status__descriptor, .fields = f1072, .json_order = o1072, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressStatus", .description = "The state of an Ingress."},
-    {.name = "k8s.io.api.networking.v1.IngressTLS", .short_name = "IngressTLS", .descriptor = &k8s__io__api__networking__v1__ingress_tls__descriptor, .fields = f1073, .json_order = o1073, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressTLS", .description = "A certificate for hosts."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicy", .short_name = "NetworkPolicy", .descriptor = &k8s__io__api__networking__v1__network_policy__descriptor, .fields = f1074, .json_order = o1074, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.NetworkPolicy", .description = "Limits which traffic pods may have. Pods that no policy selects may have all."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicyEgressRule", .short_name = "NetworkPolicyEgressRule", .descriptor = &k8s__io__api__networking__v1__network_policy_egress_rule__descriptor, .fields = f1075, .json_order = o1075, .field_count = 2, .openapi = "io.k8s.api.networking.v1.NetworkPolicyEgressRule", .description = "Traffic that pods may send."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicyIngressRule", .short_name = "NetworkPolicyIngressRule", .descriptor = &k8s__io__api__networking__v1__network_policy_ingress_rule__descriptor, .fields = f1076, .json_order = o1076, .field_count = 2, .openapi = "io.k8s.api.networking.v1.NetworkPolicyIngressRule", .description = "Traffic that pods may receive."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicyList", .short_name = "NetworkPolicyList", .descriptor = &k8s__io__api__networking__v1__network_policy_list__descriptor, .fields = f1077, .json_order = o1077, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.NetworkPolicyList", .description = "A list of NetworkPolicy objects."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicyPeer", .short_name = "NetworkPolicyPeer", .descriptor = &k8s__io__api__networking__v1__network_policy_peer__descriptor, .fields = f1078, .json_order = o1078, .field_count = 3, .openapi = "io.k8s.api.networking.v1.NetworkPolicyPeer", .description = "The other side of traffic."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicyPort", .short_name = "NetworkPolicyPort", .descriptor = &k8s__io__api__networking__v1__network_policy_port__descriptor, .fields = f1079, .json_order = o1079, .field_count = 3, .openapi = "io.k8s.api.networking.v1.NetworkPolicyPort", .description = "A port, or several."},
-    {.name = "k8s.io.api.networking.v1.NetworkPolicySpec", .short_name = "NetworkPolicySpec", .descriptor = &k8s__io__api__networking__v1__network_policy_spec__descriptor, .fields = f1080, .json_order = o1080, .field_count = 4, .openapi = "io.k8s.api.networking.v1.NetworkPolicySpec", .description = "The pods of a policy, and the traffic they may have."},
-    {.name = "k8s.io.api.networking.v1.ServiceBackendPort", .short_name = "ServiceBackendPort", .descriptor = &k8s__io__api__networking__v1__service_backend_port__descriptor, .fields = f1081, .json_order = o1081, .field_count = 2, .map_type = "atomic", .openapi = "io.k8s.api.networking.v1.ServiceBackendPort", .description = "A port of a Service, by name or number."},
-    {.name = "k8s.io.api.node.v1.Overhead", .short_name = "Overhead", .descriptor = &k8s__io__api__node__v1__overhead__descriptor, .fields = f1082, .json_order = o1082, .field_count = 1, .openapi = "io.k8s.api.node.v1.Overhead", .description = "Resources that a pod itself needs."},
-    {.name = "k8s.io.api.node.v1.RuntimeClass", .short_name = "RuntimeClass", .descriptor = &k8s__io__api__node__v1__runtime_class__descriptor, .fields = f1083, .json_order = o1083, .field_count = 4, .type_meta = 1, .group = "node.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.node.v1.RuntimeClass", .description = "A way of running pods that nodes offer."},
-    {.name = "k8s.io.api.node.v1.RuntimeClassList", .short_name = "RuntimeClassList", .descriptor = &k8s__io__api__node__v1__runtime_class_list__descriptor, .fields = f1084, .json_order = o1084, .field_count = 2, .type_meta = 1, .group = "node.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.node.v1.RuntimeClassList", .description = "A list of RuntimeClass objects."},
-    {.name = "k8s.io.api.node.v1.Scheduling", .short_name = "Scheduling", .descriptor = &k8s__io__api__node__v1__scheduling__descriptor, .fields = f1085, .json_order = o1085, .field_count = 2, .openapi = "io.k8s.api.node.v1.Scheduling", .description = "The nodes that offer a RuntimeClass."},
-    {.name = "k8s.io.api.policy.v1.Eviction", .short_name = "Eviction", .descriptor = &k8s__io__api__policy__v1__eviction__descriptor, .fields = f1086, .json_order = o1086, .field_count = 2, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.policy.v1.Eviction", .description = "A request to end a pod, which disruption budgets may refuse. Created as the subresource eviction of the pod."},
-    {.name = "k8s.io.api.policy.v1.PodDisruptionBudget", .short_name = "PodDisruptionBudget", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget__descriptor, .fields = f1087, .json_order = o1087, .field_count = 3, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.policy.v1.PodDisruptionBudget", .description = "Limits how many of some pods may be evicted at once. Failures of nodes are not held up by it."},
-    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetList", .short_name = "PodDisruptionBudgetList", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_list__descriptor, .fields = f1088, .json_order = o1088, .field_count = 2, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetList", .description = "A list of PodDisruptionBudget objects."},
-    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetSpec", .short_name = "PodDisruptionBudgetSpec", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_spec__descriptor, .fields = f1089, .json_order = o1089, .field_count = 4, .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetSpec", .description = "The pods and the limit."},
-    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetStatus", .short_name = "PodDisruptionBudgetStatus", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_status__descriptor, .fields = f1090, .json_order = o1090, .field_count = 7, .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetStatus", .description = "How many of the pods may be evicted now."},
-    {.name = "k8s.io.api.rbac.v1.AggregationRule", .short_name = "AggregationRule", .descriptor = &k8s__io__api__rbac__v1__aggregation_rule__descriptor, .fields = f1091, .json_order = o1091, .field_count = 1, .openapi = "io.k8s.api.rbac.v1.AggregationRule", .description = "Which other roles a ClusterRole is put together from."},
-    {.name = "k8s.io.api.rbac.v1.ClusterRole", .short_name = "ClusterRole", .descriptor = &k8s__io__api__rbac__v1__cluster_role__descriptor, .fields = f1092, .json_order = o1092, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.ClusterRole", .description = "A set of rights, in all namespaces or, through a RoleBinding, in one."},
-    {.name = "k8s.io.api.rbac.v1.ClusterRoleBinding", .short_name = "ClusterRoleBinding", .descriptor = &k8s__io__api__rbac__v1__cluster_role_binding__descriptor, .fields = f1093, .json_order = o1093, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.ClusterRoleBinding", .description = "Gives the rights of a ClusterRole everywhere."},
-    {.name = "k8s.io.api.rbac.v1.ClusterRoleBindingList", .short_name = "ClusterRoleBindingList", .descriptor = &k8s__io__api__rbac__v1__cluster_role_binding_list__descriptor, .fields = f1094, .json_order = o1094, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.ClusterRoleBindingList", .description = "A list of ClusterRoleBinding objects."},
-    {.name = "k8s.io.api.rbac.v1.ClusterRoleList", .short_name = "ClusterRoleList", .descriptor = &k8s__io__api__rbac__v1__cluster_role_list__descriptor, .fields = f1095, .json_order = o1095, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.ClusterRoleList", .description = "A list of ClusterRole objects."},
-    {.name = "k8s.io.api.rbac.v1.PolicyRule", .short_name = "PolicyRule", .descriptor = &k8s__io__api__rbac__v1__policy_rule__descriptor, .fields = f1096, .json_order = o1096, .field_count = 5, .openapi = "io.k8s.api.rbac.v1.PolicyRule", .description = "Rights to do something with something. There is no way to take rights away."},
-    {.name = "k8s.io.api.rbac.v1.Role", .short_name = "Role", .descriptor = &k8s__io__api__rbac__v1__role__descriptor, .fields = f1097, .json_order = o1097, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.Role", .description = "A set of rights in one namespace."},
-    {.name = "k8s.io.api.rbac.v1.RoleBinding", .short_name = "RoleBinding", .descriptor = &k8s__io__api__rbac__v1__role_binding__descriptor, .fields = f1098, .json_order = o1098, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.RoleBinding", .description = "Gives the rights of a role in one namespace."},
-    {.name = "k8s.io.api.rbac.v1.RoleBindingList", .short_name = "RoleBindingList", .descriptor = &k8s__io__api__rbac__v1__role_binding_list__descriptor, .fields = f1099, .json_order = o1099, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.RoleBindingList", .description = "A list of RoleBinding objects."},
-    {.name = "k8s.io.api.rbac.v1.RoleList", .short_name = "RoleList", .descriptor = &k8s__io__api__rbac__v1__role_list__descriptor, .fields = f1100, .json_order = o1100, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.RoleList", .description = "A list of Role objects."},
-    {.name = "k8s.io.api.rbac.v1.RoleRef", .short_name = "RoleRef", .descriptor = &k8s__io__api__rbac__v1__role_ref__descriptor, .fields = f1101, .json_order = o1101, .field_count = 3, .map_type = "atomic", .openapi = "io.k8s.api.rbac.v1.RoleRef", .description = "Names a role."},
-    {.name = "k8s.io.api.rbac.v1.Subject", .short_name = "Subject", .descriptor = &k8s__io__api__rbac__v1__subject__descriptor, .fields = f1102, .json_order = o1102, .field_count = 4, .map_type = "atomic", .openapi = "io.k8s.api.rbac.v1.Subject", .description = "Who gets rights."},
-    {.name = "k8s.io.api.resource.v1beta1.AllocatedDeviceStatus", .short_name = "AllocatedDeviceStatus", .descriptor = &k8s__io__api__resource__v1beta1__allocated_device_status__descriptor, .fields = f1103, .json_order = o1103, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.AllocatedDeviceStatus", .description = "The state of an allocated device, as its driver reports it."},
-    {.name = "k8s.io.api.resource.v1beta1.AllocationResult", .short_name = "AllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__allocation_result__descriptor, .fields = f1104, .json_order = o1104, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.AllocationResult", .description = "The devices that a claim has been given."},
-    {.name = "k8s.io.api.resource.v1beta1.BasicDevice", .short_name = "BasicDevice", .descriptor = &k8s__io__api__resource__v1beta1__basic_device__descriptor, .fields = f1105, .json_order = o1105, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.BasicDevice", .description = "The properties of a device. A name without a domain is in the domain of the driver."},
-    {.name = "k8s.io.api.resource.v1beta1.CELDeviceSelector", .short_name = "CELDeviceSelector", .descriptor = &k8s__io__api__resource__v1beta1__celdevice_selector__descriptor, .fields = f1106, .json_order = o1106, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.CELDeviceSelector", .description = "A CEL expression that selects devices."},
-    {.name = "k8s.io.api.resource.v1beta1.Device", .short_name = "Device", .descriptor = &k8s__io__api__resource__v1beta1__device__descriptor, .fields = f1107, .json_order = o1107, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.Device", .description = "A piece of hardware that can be allocated."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration", .short_name = "DeviceAllocationConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_allocation_configuration__descriptor, .fields = f1108, .json_order = o1108, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.DeviceAllocationConfiguration", .description = "Configuration that is handed to a driver with an allocation."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceAllocationResult", .short_name = "DeviceAllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__device_allocation_result__descriptor, .fields = f1109, .json_order = o1109, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceAllocationResult", .description = "The allocated devices and their configuration."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceAttribute", .short_name = "DeviceAttribute", .descriptor = &k8s__io__api__resource__v1beta1__device_attribute__descriptor, .fields = f1110, .json_order = o1110, .field_count = 4, .openapi = "io.k8s.api.resource.v1beta1.DeviceAttribute", .description = "A value of exactly one type."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceCapacity", .short_name = "DeviceCapacity", .descriptor = &k8s__io__api__resource__v1beta1__device_capacity__descriptor, .fields = f1111, .json_order = o1111, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceCapacity", .description = "An amount that a device has."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClaim", .short_name = "DeviceClaim", .descriptor = &k8s__io__api__resource__v1beta1__device_claim__descriptor, .fields = f1112, .json_order = o1112, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.DeviceClaim", .description = "The devices that a claim asks for."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClaimConfiguration", .short_name = "DeviceClaimConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_claim_configuration__descriptor, .fields = f1113, .json_order = o1113, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceClaimConfiguration", .description = "Configuration in a claim."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClass", .short_name = "DeviceClass", .descriptor = &k8s__io__api__resource__v1beta1__device_class__descriptor, .fields = f1114, .json_order = o1114, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.DeviceClass", .description = "A sort of devices that claims can ask for by name."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClassConfiguration", .short_name = "DeviceClassConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_class_configuration__descriptor, .fields = f1115, .json_order = o1115, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceClassConfiguration", .description = "Configuration in a class."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClassList", .short_name = "DeviceClassList", .descriptor = &k8s__io__api__resource__v1beta1__device_class_list__descriptor, .fields = f1116, .json_order = o1116, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.DeviceClassList", .description = "A list of DeviceClass objects."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceClassSpec", .short_name = "DeviceClassSpec", .descriptor = &k8s__io__api__resource__v1beta1__device_class_spec__descriptor, .fields = f1117, .json_order = o1117, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceClassSpec", .description = "The devices of a class and their configuration."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceConfiguration", .short_name = "DeviceConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_configuration__descriptor, .fields = f1118, .json_order = o1118, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceConfiguration", .description = "Configuration for a driver."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceConstraint", .short_name = "DeviceConstraint", .descriptor = &k8s__io__api__resource__v1beta1__device_constraint__descriptor, .fields = f1119, .json_order = o1119, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceConstraint", .description = "A condition on several devices of a claim."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceRequest", .short_name = "DeviceRequest", .descriptor = &k8s__io__api__resource__v1beta1__device_request__descriptor, .fields = f1120, .json_order = o1120, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.DeviceRequest", .description = "A request for devices of one class."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult", .short_name = "DeviceRequestAllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor, .fields = f1121, .json_order = o1121, .field_count = 5, .openapi = "io.k8s.api.resource.v1beta1.DeviceRequestAllocationResult", .description = "A device that was allocated for a request."},
-    {.name = "k8s.io.api.resource.v1beta1.DeviceSelector", .short_name = "DeviceSelector", .descriptor = &k8s__io__api__resource__v1beta1__device_selector__descriptor, .fields = f1122, .json_order = o1122, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceSelector", .description = "A condition on a device."},
-    {.name = "k8s.io.api.resource.v1beta1.NetworkDeviceData", .short_name = "NetworkDeviceData", .descriptor = &k8s__io__api__resource__v1beta1__network_device_data__descriptor, .fields = f1123, .json_order = o1123, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.NetworkDeviceData", .description = "The addresses of a network device."},
-    {.name = "k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration", .short_name = "OpaqueDeviceConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__opaque_device_configuration__descriptor, .fields = f1124, .json_order = o1124, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.OpaqueDeviceConfiguration", .description = "Parameters in a driver's own form."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaim", .short_name = "ResourceClaim", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim__descriptor, .fields = f1125, .json_order = o1125, .field_count = 3, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaim", .description = "A request for devices, which pods refer to."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference", .short_name = "ResourceClaimConsumerReference", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_consumer_reference__descriptor, .fields = f1126, .json_order = o1126, .field_count = 4, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimConsumerReference", .description = "A user of a claim, in the claim's namespace."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimList", .short_name = "ResourceClaimList", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_list__descriptor, .fields = f1127, .json_order = o1127, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimList", .description = "A list of ResourceClaim objects."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimSpec", .short_name = "ResourceClaimSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_spec__descriptor, .fields = f1128, .json_order = o1128, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimSpec", .description = "The request of a claim."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimStatus", .short_name = "ResourceClaimStatus", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_status__descriptor, .fields = f1129, .json_order = o1129, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimStatus", .description = "The allocation of a claim and its users."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplate", .short_name = "ResourceClaimTemplate", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template__descriptor, .fields = f1130, .json_order = o1130, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplate", .description = "A template from which each pod gets a ResourceClaim of its own."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplateList", .short_name = "ResourceClaimTemplateList", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template_list__descriptor, .fields = f1131, .json_order = o1131, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplateList", .description = "A list of ResourceClaimTemplate objects."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec", .short_name = "ResourceClaimTemplateSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template_spec__descriptor, .fields = f1132, .json_order = o1132, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplateSpec", .description = "The claims that a template makes."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourcePool", .short_name = "ResourcePool", .descriptor = &k8s__io__api__resource__v1beta1__resource_pool__descriptor, .fields = f1133, .json_order = o1133, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.ResourcePool", .description = "A set of devices of one driver, published in one or more slices."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceSlice", .short_name = "ResourceSlice", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice__descriptor, .fields = f1134, .json_order = o1134, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceSlice", .description = "Devices of a pool, as their driver publishes them."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceSliceList", .short_name = "ResourceSliceList", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice_list__descriptor, .fields = f1135, .json_order = o1135, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceSliceList", .description = "A list of ResourceSlice objects."},
-    {.name = "k8s.io.api.resource.v1beta1.ResourceSliceSpec", .short_name = "ResourceSliceSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor, .fields = f1136, .json_order = o1136, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.ResourceSliceSpec", .description = "Devices and the nodes that reach them: exactly one of nodeName, nodeSelector and allNodes is set."},
-    {.name = "k8s.io.api.scheduling.v1.PriorityClass", .short_name = "PriorityClass", .descriptor = &k8s__io__api__scheduling__v1__priority_class__descriptor, .fields = f1137, .json_order = o1137, .field_count = 5, .type_meta = 1, .group = "scheduling.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.scheduling.v1.PriorityClass", .description = "A name for a priority of pods."},
-    {.name = "k8s.io.api.scheduling.v1.PriorityClassList", .short_name = "PriorityClassList", .descriptor = &k8s__io__api__scheduling__v1__priority_class_list__descriptor, .fields = f1138, .json_order = o1138, .field_count = 2, .type_meta = 1, .group = "scheduling.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.scheduling.v1.PriorityClassList", .description = "A list of PriorityClass objects."},
-    {.name = "k8s.io.api.storage.v1.CSIDriver", .short_name = "CSIDriver", .descriptor = &k8s__io__api__storage__v1__csidriver__descriptor, .fields = f1139, .json_order = o1139, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSIDriver", .description = "Tells the cluster how to deal with a CSI driver. Its name is the driver's."},
-    {.name = "k8s.io.api.storage.v1.CSIDriverList", .short_name = "CSIDriverList", .descriptor = &k8s__io__api__storage__v1__csidriver_list__descriptor, .fields = f1140, .json_order = o1140, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSIDriverList", .description = "A list of CSIDriver objects."},
-    {.name = "k8s.io.api.storage.v1.CSIDriverSpec", .short_name = "CSIDriverSpec", .descriptor = &k8s__io__api__storage__v1__csidriver_spec__descriptor, .fields = f1141, .json_order = o1141, .field_count = 8, .openapi = "io.k8s.api.storage.v1.CSIDriverSpec", .description = "What a CSI driver needs and can do."},
-    {.name = "k8s.io.api.storage.v1.CSINode", .short_name = "CSINode", .descriptor = &k8s__io__api__storage__v1__csinode__descriptor, .fields = f1142, .json_order = o1142, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSINode", .description = "The CSI drivers on a node. Its name is the node's."},
-    {.name = "k8s.io.api.storage.v1.CSINodeDriver", .short_name = "CSINodeDriver", .descriptor = &k8s__io__api__storage__v1__csinode_driver__descriptor, .fields = f1143, .json_order = o1143, .field_count = 4, .openapi = "io.k8s.api.storage.v1.CSINodeDriver", .description = "One CSI driver on a node."},
-    {.name = "k8s.io.api.storage.v1.CSINodeList", .short_name = "CSINodeList", .descriptor = &k8s__io__api__storage__v1__csinode_list__descriptor, .fields = f1144, .json_order = o1144, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSINodeList", .description = "A list of CSINode objects."},
-    {.name = "k8s.io.api.storage.v1.CSINodeSpec", .short_name = "CSINodeSpec", .descriptor = &k8s__io__api__storage__v1__csinode_spec__descriptor, .fields = f1145, .json_order = o1145, .field_count = 1, .openapi = "io.k8s.api.storage.v1.CSINodeSpec", .description = "The CSI drivers on a node."},
-    {.name = "k8s.io.api.storage.v1.CSIStorageCapacity", .short_name = "CSIStorageCapacity", .descriptor = &k8s__io__api__storage__v1__csistorage_capacity__descriptor, .fields = f1146, .json_order = o1146, .field_count = 5, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSIStorageCapacity", .description = "How much room there is for new volumes of a class in one place."},
-    {.name = "k8s.io.api.storage.v1.CSIStorageCapacityList", .short_name = "CSIStorageCapacityList", .descriptor = &k8s__io__api__storage__v1__csistorage_capacity_list__descriptor, .fields = f1147, .json_order = o1147, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSIStorageCapacityList", .description = "A list of CSIStorageCapacity objects."},
-    {.name = "k8s.io.api.storage.v1.StorageClass", .short_name = "StorageClass", .descriptor = &k8s__io__api__storage__v1__storage_class__descriptor, .fields = f1148, .json_order = o1148, .field_count = 8, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.StorageClass", .description = "A kind of storage, with the provisioner that makes its volumes."},
-    {.name = "k8s.io.api.storage.v1.StorageClassList", .short_name = "StorageClassList", .descriptor = &k8s__io__api__storage__v1__storage_class_list__descriptor, .fields = f1149, .json_order = o1149, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.StorageClassList", .description = "A list of StorageClass objects."},
-    {.name = "k8s.io.api.storage.v1.TokenRequest", .short_name = "TokenRequest", .descriptor = &k8s__io__api__storage__v1__token_request__descriptor, .fields = f1150, .json_order = o1150, .field_count = 2, .openapi = "io.k8s.api.storage.v1.TokenRequest", .description = "A token that a driver gets."},
-    {.name = "k8s.io.api.storage.v1.VolumeAttachment", .short_name = "VolumeAttachment", .descriptor = &k8s__io__api__storage__v1__volume_attachment__descriptor, .fields = f1151, .json_order = o1151, .field_count = 3, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.VolumeAttachment", .description = "A volume that is, or shall be, attached to a node."},
-    {.name = "k8s.io.api.storage.v1.VolumeAttachmentList", .short_name = "VolumeAttachmentList", .descriptor = &k8s__io__api__storage__v1__volume_attachment_list__descriptor, .fields = f1152, .json_order = o1152, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.VolumeAttachmentList", .description = "A list of VolumeAttachment objects."},
-    {.name = "k8s.io.api.storage.v1.VolumeAttachmentSource", .short_name = "VolumeAttachmentSource", .descriptor = &k8s__io__api__storage__v1__volume_attachment_source__descriptor, .fields = f1153, .json_order = o1153, .field_count = 2, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentSource", .description = "The volume to attach. Just one member is set."},
-    {.name = "k8s.io.api.storage.v1.VolumeAttachmentSpec", .short_name = "VolumeAttachmentSpec", .descriptor = &k8s__io__api__storage__v1__volume_attachment_spec__descriptor, .fields = f1154, .json_order = o1154, .field_count = 3, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentSpec", .description = "A volume and a node."},
-    {.name = "k8s.io.api.storage.v1.VolumeAttachmentStatus", .short_name = "VolumeAttachmentStatus", .descriptor = &k8s__io__api__storage__v1__volume_attachment_status__descriptor, .fields = f1155, .json_order = o1155, .field_count = 4, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentStatus", .description = "Whether a volume is attached."},
-    {.name = "k8s.io.api.storage.v1.VolumeError", .short_name = "VolumeError", .descriptor = &k8s__io__api__storage__v1__volume_error__descriptor, .fields = f1156, .json_order = o1156, .field_count = 2, .openapi = "io.k8s.api.storage.v1.VolumeError", .description = "Something that went wrong with a volume."},
-    {.name = "k8s.io.api.storage.v1.VolumeNodeResources", .short_name = "VolumeNodeResources", .descriptor = &k8s__io__api__storage__v1__volume_node_resources__descriptor, .fields = f1157, .json_order = o1157, .field_count = 1, .openapi = "io.k8s.api.storage.v1.VolumeNodeResources", .description = "How many volumes a node can take."},
-    {.name = "martlet.unstructured.Object", .short_name = "Object", .descriptor = &martlet__unstructured__object__descriptor, .fields = f1158, .json_order = o1158, .field_count = 4, .json_form = "unstructured"},
-    {.name = "martlet.unstructured.ObjectList", .short_name = "ObjectList", .descriptor = &martlet__unstructured__object_list__descriptor, .fields = f1159, .json_order = o1159, .field_count = 4, .json_form = "unstructured-list"},
-    {.name = "martlet.store.Entry", .short_name = "Entry", .descriptor = &martlet__store__entry__descriptor, .fields = f1160, .json_order = o1160, .field_count = 4},
-    {.name = "martlet.store.VoteRequest", .short_name = "VoteRequest", .descriptor = &martlet__store__vote_request__descriptor, .fields = f1161, .json_order = o1161, .field_count = 4},
-    {.name = "martlet.store.VoteResponse", .short_name = "VoteResponse", .descriptor = &martlet__store__vote_response__descriptor, .fields = f1162, .json_order = o1162, .field_count = 2},
-    {.name = "martlet.store.Append", .short_name = "Append", .descriptor = &martlet__store__append__descriptor, .fields = f1163, .json_order = o1163, .field_count = 4},
-    {.name = "martlet.store.AppendAccepted", .short_name = "AppendAccepted", .descriptor = &martlet__store__append_accepted__descriptor, .fields = f1164, .json_order = o1164, .field_count = 1},
-    {.name = "martlet.store.AppendRejected", .short_name = "AppendRejected", .descriptor = &martlet__store__append_rejected__descriptor, .fields = f1165, .json_order = o1165, .field_count = 2},
-    {.name = "martlet.store.Heartbeat", .short_name = "Heartbeat", .descriptor = &martlet__store__heartbeat__descriptor, .fields = f1166, .json_order = o1166, .field_count = 2},
-    {.name = "martlet.store.HeartbeatResponse", .short_name = "HeartbeatResponse", .descriptor = &martlet__store__heartbeat_response__descriptor, .fields = f1167, .json_order = o1167, .field_count = 1},
-    {.name = "martlet.store.Proposal", .short_name = "Proposal", .descriptor = &martlet__store__proposal__descriptor, .fields = f1168, .json_order = o1168, .field_count = 1},
-    {.name = "martlet.store.ReadRequest", .short_name = "ReadRequest", .descriptor = &martlet__store__read_request__descriptor, .fields = f1169, .json_order = o1169, .field_count = 1},
-    {.name = "martlet.store.ReadResponse", .short_name = "ReadResponse", .descriptor = &martlet__store__read_response__descriptor, .fields = f1170, .json_order = o1170, .field_count = 2},
-    {.name = "martlet.store.Snapshot", .short_name = "Snapshot", .descriptor = &martlet__store__snapshot__descriptor, .fields = f1171, .json_order = o1171, .field_count = 3},
+    {.name = "k8s.io.api.certificates.v1alpha1.ClusterTrustBundle", .short_name = "ClusterTrustBundle", .descriptor = &k8s__io__api__certificates__v1alpha1__cluster_trust_bundle__descriptor, .fields = f1013, .json_order = o1013, .field_count = 2, .type_meta = 1, .group = "certificates.k8s.io", .version = "v1alpha1", .metadata = "object", .openapi = "io.k8s.api.certificates.v1alpha1.ClusterTrustBundle", .description = "A set of X.509 trust anchors that every service account may read, and that pods mount by a projected volume."},
+    {.name = "k8s.io.api.certificates.v1alpha1.ClusterTrustBundleList", .short_name = "ClusterTrustBundleList", .descriptor = &k8s__io__api__certificates__v1alpha1__cluster_trust_bundle_list__descriptor, .fields = f1014, .json_order = o1014, .field_count = 2, .type_meta = 1, .group = "certificates.k8s.io", .version = "v1alpha1", .metadata = "list", .openapi = "io.k8s.api.certificates.v1alpha1.ClusterTrustBundleList", .description = "A list of ClusterTrustBundle objects."},
+    {.name = "k8s.io.api.certificates.v1alpha1.ClusterTrustBundleSpec", .short_name = "ClusterTrustBundleSpec", .descriptor = &k8s__io__api__certificates__v1alpha1__cluster_trust_bundle_spec__descriptor, .fields = f1015, .json_order = o1015, .field_count = 2, .openapi = "io.k8s.api.certificates.v1alpha1.ClusterTrustBundleSpec", .description = "The trust anchors of a bundle, and their signer."},
+    {.name = "k8s.io.api.coordination.v1.Lease", .short_name = "Lease", .descriptor = &k8s__io__api__coordination__v1__lease__descriptor, .fields = f1016, .json_order = o1016, .field_count = 2, .type_meta = 1, .group = "coordination.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.coordination.v1.Lease", .description = "Says who holds something, and until when. Used for the election of leaders and the heartbeats of nodes."},
+    {.name = "k8s.io.api.coordination.v1.LeaseList", .short_name = "LeaseList", .descriptor = &k8s__io__api__coordination__v1__lease_list__descriptor, .fields = f1017, .json_order = o1017, .field_count = 2, .type_meta = 1, .group = "coordination.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.coordination.v1.LeaseList", .description = "A list of Lease objects."},
+    {.name = "k8s.io.api.coordination.v1.LeaseSpec", .short_name = "LeaseSpec", .descriptor = &k8s__io__api__coordination__v1__lease_spec__descriptor, .fields = f1018, .json_order = o1018, .field_count = 7, .openapi = "io.k8s.api.coordination.v1.LeaseSpec", .description = "The holder of a lease, and the times."},
+    {.name = "k8s.io.api.discovery.v1.Endpoint", .short_name = "Endpoint", .descriptor = &k8s__io__api__discovery__v1__endpoint__descriptor, .fields = f1019, .json_order = o1019, .field_count = 8, .openapi = "io.k8s.api.discovery.v1.Endpoint", .description = "One endpoint of a Service."},
+    {.name = "k8s.io.api.discovery.v1.EndpointConditions", .short_name = "EndpointConditions", .descriptor = &k8s__io__api__discovery__v1__endpoint_conditions__descriptor, .fields = f1020, .json_order = o1020, .field_count = 3, .openapi = "io.k8s.api.discovery.v1.EndpointConditions", .description = "How an endpoint is."},
+    {.name = "k8s.io.api.discovery.v1.EndpointHints", .short_name = "EndpointHints", .descriptor = &k8s__io__api__discovery__v1__endpoint_hints__descriptor, .fields = f1021, .json_order = o1021, .field_count = 1, .openapi = "io.k8s.api.discovery.v1.EndpointHints", .description = "From where an endpoint should be used."},
+    {.name = "k8s.io.api.discovery.v1.EndpointPort", .short_name = "EndpointPort", .descriptor = &k8s__io__api__discovery__v1__endpoint_port__descriptor, .fields = f1022, .json_order = o1022, .field_count = 4, .map_type = "atomic", .openapi = "io.k8s.api.discovery.v1.EndpointPort", .description = "A port of the endpoints."},
+    {.name = "k8s.io.api.discovery.v1.EndpointSlice", .short_name = "EndpointSlice", .descriptor = &k8s__io__api__discovery__v1__endpoint_slice__descriptor, .fields = f1023, .json_order = o1023, .field_count = 4, .type_meta = 1, .group = "discovery.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.discovery.v1.EndpointSlice", .description = "A part of the endpoints of a Service."},
+    {.name = "k8s.io.api.discovery.v1.EndpointSliceList", .short_name = "EndpointSliceList", .descriptor = &k8s__io__api__discovery__v1__endpoint_slice_list__descriptor, .fields = f1024, .json_order = o1024, .field_count = 2, .type_meta = 1, .group = "discovery.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.discovery.v1.EndpointSliceList", .description = "A list of EndpointSlice objects."},
+    {.name = "k8s.io.api.discovery.v1.ForZone", .short_name = "ForZone", .descriptor = &k8s__io__api__discovery__v1__for_zone__descriptor, .fields = f1025, .json_order = o1025, .field_count = 1, .openapi = "io.k8s.api.discovery.v1.ForZone", .description = "A zone."},
+    {.name = "k8s.io.api.events.v1.Event", .short_name = "Event", .descriptor = &k8s__io__api__events__v1__event__descriptor, .fields = f1026, .json_order = o1026, .field_count = 15, .type_meta = 1, .group = "events.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.events.v1.Event", .description = "Something that happened to an object. Events are kept for a short time only, and may be lost."},
+    {.name = "k8s.io.api.events.v1.EventList", .short_name = "EventList", .descriptor = &k8s__io__api__events__v1__event_list__descriptor, .fields = f1027, .json_order = o1027, .field_count = 2, .type_meta = 1, .group = "events.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.events.v1.EventList", .description = "A list of Event objects."},
+    {.name = "k8s.io.api.events.v1.EventSeries", .short_name = "EventSeries", .descriptor = &k8s__io__api__events__v1__event_series__descriptor, .fields = f1028, .json_order = o1028, .field_count = 2, .openapi = "io.k8s.api.events.v1.EventSeries", .description = "A repetition of the same event."},
+    {.name = "k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration", .short_name = "ExemptPriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__exempt_priority_level_configuration__descriptor, .fields = f1029, .json_order = o1029, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration", .description = "The share of requests that are never held up."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod", .short_name = "FlowDistinguisherMethod", .descriptor = &k8s__io__api__flowcontrol__v1__flow_distinguisher_method__descriptor, .fields = f1030, .json_order = o1030, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod", .description = "How requests are told apart."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowSchema", .short_name = "FlowSchema", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema__descriptor, .fields = f1031, .json_order = o1031, .field_count = 3, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.flowcontrol.v1.FlowSchema", .description = "Assigns requests to a priority level, and tells the flows among them apart."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaCondition", .short_name = "FlowSchemaCondition", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_condition__descriptor, .fields = f1032, .json_order = o1032, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaCondition", .description = "One observation about the state of a FlowSchema."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaList", .short_name = "FlowSchemaList", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_list__descriptor, .fields = f1033, .json_order = o1033, .field_count = 2, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaList", .description = "A list of FlowSchema objects."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaSpec", .short_name = "FlowSchemaSpec", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_spec__descriptor, .fields = f1034, .json_order = o1034, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaSpec", .description = "Which requests belong to a schema, and where they go."},
+    {.name = "k8s.io.api.flowcontrol.v1.FlowSchemaStatus", .short_name = "FlowSchemaStatus", .descriptor = &k8s__io__api__flowcontrol__v1__flow_schema_status__descriptor, .fields = f1035, .json_order = o1035, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.FlowSchemaStatus", .description = "The state of a schema."},
+    {.name = "k8s.io.api.flowcontrol.v1.GroupSubject", .short_name = "GroupSubject", .descriptor = &k8s__io__api__flowcontrol__v1__group_subject__descriptor, .fields = f1036, .json_order = o1036, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.GroupSubject", .description = "A group of users."},
+    {.name = "k8s.io.api.flowcontrol.v1.LimitResponse", .short_name = "LimitResponse", .descriptor = &k8s__io__api__flowcontrol__v1__limit_response__descriptor, .fields = f1037, .json_order = o1037, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.LimitResponse", .description = "What becomes of requests that cannot run at once."},
+    {.name = "k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration", .short_name = "LimitedPriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__limited_priority_level_configuration__descriptor, .fields = f1038, .json_order = o1038, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration", .description = "The share of requests, and what becomes of more."},
+    {.name = "k8s.io.api.flowcontrol.v1.NonResourcePolicyRule", .short_name = "NonResourcePolicyRule", .descriptor = &k8s__io__api__flowcontrol__v1__non_resource_policy_rule__descriptor, .fields = f1039, .json_order = o1039, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.NonResourcePolicyRule", .description = "Requests for paths that are no resources."},
+    {.name = "k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects", .short_name = "PolicyRulesWithSubjects", .descriptor = &k8s__io__api__flowcontrol__v1__policy_rules_with_subjects__descriptor, .fields = f1040, .json_order = o1040, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects", .description = "Requests by who sends them and what they are for."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration", .short_name = "PriorityLevelConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration__descriptor, .fields = f1041, .json_order = o1041, .field_count = 3, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration", .description = "A share of the server, with queues for requests."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition", .short_name = "PriorityLevelConfigurationCondition", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_condition__descriptor, .fields = f1042, .json_order = o1042, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition", .description = "One observation about the state of a PriorityLevelConfiguration."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList", .short_name = "PriorityLevelConfigurationList", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_list__descriptor, .fields = f1043, .json_order = o1043, .field_count = 2, .type_meta = 1, .group = "flowcontrol.apiserver.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationList", .description = "A list of PriorityLevelConfiguration objects."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference", .short_name = "PriorityLevelConfigurationReference", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_reference__descriptor, .fields = f1044, .json_order = o1044, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference", .description = "Names a priority level."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec", .short_name = "PriorityLevelConfigurationSpec", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_spec__descriptor, .fields = f1045, .json_order = o1045, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec", .description = "A share of the server."},
+    {.name = "k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus", .short_name = "PriorityLevelConfigurationStatus", .descriptor = &k8s__io__api__flowcontrol__v1__priority_level_configuration_status__descriptor, .fields = f1046, .json_order = o1046, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus", .description = "The state of a priority level."},
+    {.name = "k8s.io.api.flowcontrol.v1.QueuingConfiguration", .short_name = "QueuingConfiguration", .descriptor = &k8s__io__api__flowcontrol__v1__queuing_configuration__descriptor, .fields = f1047, .json_order = o1047, .field_count = 3, .openapi = "io.k8s.api.flowcontrol.v1.QueuingConfiguration", .description = "Queues for requests."},
+    {.name = "k8s.io.api.flowcontrol.v1.ResourcePolicyRule", .short_name = "ResourcePolicyRule", .descriptor = &k8s__io__api__flowcontrol__v1__resource_policy_rule__descriptor, .fields = f1048, .json_order = o1048, .field_count = 5, .openapi = "io.k8s.api.flowcontrol.v1.ResourcePolicyRule", .description = "Requests for resources."},
+    {.name = "k8s.io.api.flowcontrol.v1.ServiceAccountSubject", .short_name = "ServiceAccountSubject", .descriptor = &k8s__io__api__flowcontrol__v1__service_account_subject__descriptor, .fields = f1049, .json_order = o1049, .field_count = 2, .openapi = "io.k8s.api.flowcontrol.v1.ServiceAccountSubject", .description = "A ServiceAccount."},
+    {.name = "k8s.io.api.flowcontrol.v1.Subject", .short_name = "Subject", .descriptor = &k8s__io__api__flowcontrol__v1__subject__descriptor, .fields = f1050, .json_order = o1050, .field_count = 4, .openapi = "io.k8s.api.flowcontrol.v1.Subject", .description = "Who sends requests. Besides kind, just the member that it names is set."},
+    {.name = "k8s.io.api.flowcontrol.v1.UserSubject", .short_name = "UserSubject", .descriptor = &k8s__io__api__flowcontrol__v1__user_subject__descriptor, .fields = f1051, .json_order = o1051, .field_count = 1, .openapi = "io.k8s.api.flowcontrol.v1.UserSubject", .description = "A user."},
+    {.name = "k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList", .short_name = "PartialObjectMetadataList", .descriptor = &k8s__io__apimachinery__pkg__apis__meta__v1beta1__partial_object_metadata_list__descriptor, .fields = f1052, .json_order = o1052, .field_count = 2, .type_meta = 1, .group = "meta.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList", .description = "A list of PartialObjectMetadata objects."},
+    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics", .short_name = "ContainerMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__container_metrics__descriptor, .fields = f1053, .json_order = o1053, .field_count = 2, .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics", .description = "What a container uses."},
+    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics", .short_name = "NodeMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__node_metrics__descriptor, .fields = f1054, .json_order = o1054, .field_count = 4, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.NodeMetrics", .description = "What a node uses."},
+    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList", .short_name = "NodeMetricsList", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__node_metrics_list__descriptor, .fields = f1055, .json_order = o1055, .field_count = 2, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList", .description = "A list of NodeMetrics objects."},
+    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics", .short_name = "PodMetrics", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__pod_metrics__descriptor, .fields = f1056, .json_order = o1056, .field_count = 4, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.PodMetrics", .description = "What a pod uses."},
+    {.name = "k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList", .short_name = "PodMetricsList", .descriptor = &k8s__io__metrics__pkg__apis__metrics__v1beta1__pod_metrics_list__descriptor, .fields = f1057, .json_order = o1057, .field_count = 2, .type_meta = 1, .group = "metrics.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.metrics.pkg.apis.metrics.v1beta1.PodMetricsList", .description = "A list of PodMetrics objects."},
+    {.name = "k8s.io.api.networking.v1.HTTPIngressPath", .short_name = "HTTPIngressPath", .descriptor = &k8s__io__api__networking__v1__httpingress_path__descriptor, .fields = f1058, .json_order = o1058, .field_count = 3, .openapi = "io.k8s.api.networking.v1.HTTPIngressPath", .description = "Where requests for a path go."},
+    {.name = "k8s.io.api.networking.v1.HTTPIngressRuleValue", .short_name = "HTTPIngressRuleValue", .descriptor = &k8s__io__api__networking__v1__httpingress_rule_value__descriptor, .fields = f1059, .json_order = o1059, .field_count = 1, .openapi = "io.k8s.api.networking.v1.HTTPIngressRuleValue", .description = "Where HTTP requests go, by path."},
+    {.name = "k8s.io.api.networking.v1.IPBlock", .short_name = "IPBlock", .descriptor = &k8s__io__api__networking__v1__ipblock__descriptor, .fields = f1060, .json_order = o1060, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IPBlock", .description = "A range of addresses."},
+    {.name = "k8s.io.api.networking.v1.Ingress", .short_name = "Ingress", .descriptor = &k8s__io__api__networking__v1__ingress__descriptor, .fields = f1061, .json_order = o1061, .field_count = 3, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.Ingress", .description = "Leads HTTP requests from outside to Services, by host and path."},
+    {.name = "k8s.io.api.networking.v1.IngressBackend", .short_name = "IngressBackend", .descriptor = &k8s__io__api__networking__v1__ingress_backend__descriptor, .fields = f1062, .json_order = o1062, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressBackend", .description = "Where requests go. Just one member is set."},
+    {.name = "k8s.io.api.networking.v1.IngressClass", .short_name = "IngressClass", .descriptor = &k8s__io__api__networking__v1__ingress_class__descriptor, .fields = f1063, .json_order = o1063, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.IngressClass", .description = "A kind of Ingress, with the controller in charge."},
+    {.name = "k8s.io.api.networking.v1.IngressClassList", .short_name = "IngressClassList", .descriptor = &k8s__io__api__networking__v1__ingress_class_list__descriptor, .fields = f1064, .json_order = o1064, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.IngressClassList", .description = "A list of IngressClass objects."},
+    {.name = "k8s.io.api.networking.v1.IngressClassParametersReference", .short_name = "IngressClassParametersReference", .descriptor = &k8s__io__api__networking__v1__ingress_class_parameters_reference__descriptor, .fields = f1065, .json_order = o1065, .field_count = 5, .openapi = "io.k8s.api.networking.v1.IngressClassParametersReference", .description = "Names an object with further settings of a class."},
+    {.name = "k8s.io.api.networking.v1.IngressClassSpec", .short_name = "IngressClassSpec", .descriptor = &k8s__io__api__networking__v1__ingress_class_spec__descriptor, .fields = f1066, .json_order = o1066, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressClassSpec", .description = "The controller of a class."},
+    {.name = "k8s.io.api.networking.v1.IngressList", .short_name = "IngressList", .descriptor = &k8s__io__api__networking__v1__ingress_list__descriptor, .fields = f1067, .json_order = o1067, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.IngressList", .description = "A list of Ingress objects."},
+    {.name = "k8s.io.api.networking.v1.IngressLoadBalancerIngress", .short_name = "IngressLoadBalancerIngress", .descriptor = &k8s__io__api__networking__v1__ingress_load_balancer_ingress__descriptor, .fields = f1068, .json_order = o1068, .field_count = 3, .openapi = "io.k8s.api.networking.v1.IngressLoadBalancerIngress", .description = "One way from outside."},
+    {.name = "k8s.io.api.networking.v1.IngressLoadBalancerStatus", .short_name = "IngressLoadBalancerStatus", .descriptor = &k8s__io__api__networking__v1__ingress_load_balancer_status__descriptor, .fields = f1069, .json_order = o1069, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressLoadBalancerStatus", .description = "The state of a load balancer."},
+    {.name = "k8s.io.api.networking.v1.IngressPortStatus", .short_name = "IngressPortStatus", .descriptor = &k8s__io__api__networking__v1__ingress_port_status__descriptor, .fields = f1070, .json_order = o1070, .field_count = 3, .openapi = "io.k8s.api.networking.v1.IngressPortStatus", .description = "How one port of a load balancer is."},
+    {.name = "k8s.io.api.networking.v1.IngressRule", .short_name = "IngressRule", .descriptor = &k8s__io__api__networking__v1__ingress_rule__descriptor, .fields = f1071, .json_order = o1071, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressRule", .description = "Where requests for a host go."},
+    {.name = "k8s.io.api.networking.v1.IngressRuleValue", .short_name = "IngressRuleValue", .descriptor = &k8s__io__api__networking__v1__ingress_rule_value__descriptor, .fields = f1072, .json_order = o1072, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressRuleValue", .description = "Where requests go."},
+    {.name = "k8s.io.api.networking.v1.IngressServiceBackend", .short_name = "IngressServiceBackend", .descriptor = &k8s__io__api__networking__v1__ingress_service_backend__descriptor, .fields = f1073, .json_order = o1073, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressServiceBackend", .description = "A port of a Service."},
+    {.name = "k8s.io.api.networking.v1.IngressSpec", .short_name = "IngressSpec", .descriptor = &k8s__io__api__networking__v1__ingress_spec__descriptor, .fields = f1074, .json_order = o1074, .field_count = 4, .openapi = "io.k8s.api.networking.v1.IngressSpec", .description = "Which requests go where."},
+    {.name = "k8s.io.api.networking.v1.IngressStatus", .short_name = "IngressStatus", .descriptor = &k8s__io__api__networking__v1__ingress_status__descriptor, .fields = f1075, .json_order = o1075, .field_count = 1, .openapi = "io.k8s.api.networking.v1.IngressStatus", .description = "The state of an Ingress."},
+    {.name = "k8s.io.api.networking.v1.IngressTLS", .short_name = "IngressTLS", .descriptor = &k8s__io__api__networking__v1__ingress_tls__descriptor, .fields = f1076, .json_order = o1076, .field_count = 2, .openapi = "io.k8s.api.networking.v1.IngressTLS", .description = "A certificate for hosts."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicy", .short_name = "NetworkPolicy", .descriptor = &k8s__io__api__networking__v1__network_policy__descriptor, .fields = f1077, .json_order = o1077, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.networking.v1.NetworkPolicy", .description = "Limits which traffic pods may have. Pods that no policy selects may have all."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicyEgressRule", .short_name = "NetworkPolicyEgressRule", .descriptor = &k8s__io__api__networking__v1__network_policy_egress_rule__descriptor, .fields = f1078, .json_order = o1078, .field_count = 2, .openapi = "io.k8s.api.networking.v1.NetworkPolicyEgressRule", .description = "Traffic that pods may send."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicyIngressRule", .short_name = "NetworkPolicyIngressRule", .descriptor = &k8s__io__api__networking__v1__network_policy_ingress_rule__descriptor, .fields = f1079, .json_order = o1079, .field_count = 2, .openapi = "io.k8s.api.networking.v1.NetworkPolicyIngressRule", .description = "Traffic that pods may receive."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicyList", .short_name = "NetworkPolicyList", .descriptor = &k8s__io__api__networking__v1__network_policy_list__descriptor, .fields = f1080, .json_order = o1080, .field_count = 2, .type_meta = 1, .group = "networking.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.networking.v1.NetworkPolicyList", .description = "A list of NetworkPolicy objects."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicyPeer", .short_name = "NetworkPolicyPeer", .descriptor = &k8s__io__api__networking__v1__network_policy_peer__descriptor, .fields = f1081, .json_order = o1081, .field_count = 3, .openapi = "io.k8s.api.networking.v1.NetworkPolicyPeer", .description = "The other side of traffic."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicyPort", .short_name = "NetworkPolicyPort", .descriptor = &k8s__io__api__networking__v1__network_policy_port__descriptor, .fields = f1082, .json_order = o1082, .field_count = 3, .openapi = "io.k8s.api.networking.v1.NetworkPolicyPort", .description = "A port, or several."},
+    {.name = "k8s.io.api.networking.v1.NetworkPolicySpec", .short_name = "NetworkPolicySpec", .descriptor = &k8s__io__api__networking__v1__network_policy_spec__descriptor, .fields = f1083, .json_order = o1083, .field_count = 4, .openapi = "io.k8s.api.networking.v1.NetworkPolicySpec", .description = "The pods of a policy, and the traffic they may have."},
+    {.name = "k8s.io.api.networking.v1.ServiceBackendPort", .short_name = "ServiceBackendPort", .descriptor = &k8s__io__api__networking__v1__service_backend_port__descriptor, .fields = f1084, .json_order = o1084, .field_count = 2, .map_type = "atomic", .openapi = "io.k8s.api.networking.v1.ServiceBackendPort", .description = "A port of a Service, by name or number."},
+    {.name = "k8s.io.api.node.v1.Overhead", .short_name = "Overhead", .descriptor = &k8s__io__api__node__v1__overhead__descriptor, .fields = f1085, .json_order = o1085, .field_count = 1, .openapi = "io.k8s.api.node.v1.Overhead", .description = "Resources that a pod itself needs."},
+    {.name = "k8s.io.api.node.v1.RuntimeClass", .short_name = "RuntimeClass", .descriptor = &k8s__io__api__node__v1__runtime_class__descriptor, .fields = f1086, .json_order = o1086, .field_count = 4, .type_meta = 1, .group = "node.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.node.v1.RuntimeClass", .description = "A way of running pods that nodes offer."},
+    {.name = "k8s.io.api.node.v1.RuntimeClassList", .short_name = "RuntimeClassList", .descriptor = &k8s__io__api__node__v1__runtime_class_list__descriptor, .fields = f1087, .json_order = o1087, .field_count = 2, .type_meta = 1, .group = "node.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.node.v1.RuntimeClassList", .description = "A list of RuntimeClass objects."},
+    {.name = "k8s.io.api.node.v1.Scheduling", .short_name = "Scheduling", .descriptor = &k8s__io__api__node__v1__scheduling__descriptor, .fields = f1088, .json_order = o1088, .field_count = 2, .openapi = "io.k8s.api.node.v1.Scheduling", .description = "The nodes that offer a RuntimeClass."},
+    {.name = "k8s.io.api.policy.v1.Eviction", .short_name = "Eviction", .descriptor = &k8s__io__api__policy__v1__eviction__descriptor, .fields = f1089, .json_order = o1089, .field_count = 2, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.policy.v1.Eviction", .description = "A request to end a pod, which disruption budgets may refuse. Created as the subresource eviction of the pod."},
+    {.name = "k8s.io.api.policy.v1.PodDisruptionBudget", .short_name = "PodDisruptionBudget", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget__descriptor, .fields = f1090, .json_order = o1090, .field_count = 3, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.policy.v1.PodDisruptionBudget", .description = "Limits how many of some pods may be evicted at once. Failures of nodes are not held up by it."},
+    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetList", .short_name = "PodDisruptionBudgetList", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_list__descriptor, .fields = f1091, .json_order = o1091, .field_count = 2, .type_meta = 1, .group = "policy", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetList", .description = "A list of PodDisruptionBudget objects."},
+    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetSpec", .short_name = "PodDisruptionBudgetSpec", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_spec__descriptor, .fields = f1092, .json_order = o1092, .field_count = 4, .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetSpec", .description = "The pods and the limit."},
+    {.name = "k8s.io.api.policy.v1.PodDisruptionBudgetStatus", .short_name = "PodDisruptionBudgetStatus", .descriptor = &k8s__io__api__policy__v1__pod_disruption_budget_status__descriptor, .fields = f1093, .json_order = o1093, .field_count = 7, .openapi = "io.k8s.api.policy.v1.PodDisruptionBudgetStatus", .description = "How many of the pods may be evicted now."},
+    {.name = "k8s.io.api.rbac.v1.AggregationRule", .short_name = "AggregationRule", .descriptor = &k8s__io__api__rbac__v1__aggregation_rule__descriptor, .fields = f1094, .json_order = o1094, .field_count = 1, .openapi = "io.k8s.api.rbac.v1.AggregationRule", .description = "Which other roles a ClusterRole is put together from."},
+    {.name = "k8s.io.api.rbac.v1.ClusterRole", .short_name = "ClusterRole", .descriptor = &k8s__io__api__rbac__v1__cluster_role__descriptor, .fields = f1095, .json_order = o1095, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.ClusterRole", .description = "A set of rights, in all namespaces or, through a RoleBinding, in one."},
+    {.name = "k8s.io.api.rbac.v1.ClusterRoleBinding", .short_name = "ClusterRoleBinding", .descriptor = &k8s__io__api__rbac__v1__cluster_role_binding__descriptor, .fields = f1096, .json_order = o1096, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.ClusterRoleBinding", .description = "Gives the rights of a ClusterRole everywhere."},
+    {.name = "k8s.io.api.rbac.v1.ClusterRoleBindingList", .short_name = "ClusterRoleBindingList", .descriptor = &k8s__io__api__rbac__v1__cluster_role_binding_list__descriptor, .fields = f1097, .json_order = o1097, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.ClusterRoleBindingList", .description = "A list of ClusterRoleBinding objects."},
+    {.name = "k8s.io.api.rbac.v1.ClusterRoleList", .short_name = "ClusterRoleList", .descriptor = &k8s__io__api__rbac__v1__cluster_role_list__descriptor, .fields = f1098, .json_order = o1098, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.ClusterRoleList", .description = "A list of ClusterRole objects."},
+    {.name = "k8s.io.api.rbac.v1.PolicyRule", .short_name = "PolicyRule", .descriptor = &k8s__io__api__rbac__v1__policy_rule__descriptor, .fields = f1099, .json_order = o1099, .field_count = 5, .openapi = "io.k8s.api.rbac.v1.PolicyRule", .description = "Rights to do something with something. There is no way to take rights away."},
+    {.name = "k8s.io.api.rbac.v1.Role", .short_name = "Role", .descriptor = &k8s__io__api__rbac__v1__role__descriptor, .fields = f1100, .json_order = o1100, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.Role", .description = "A set of rights in one namespace."},
+    {.name = "k8s.io.api.rbac.v1.RoleBinding", .short_name = "RoleBinding", .descriptor = &k8s__io__api__rbac__v1__role_binding__descriptor, .fields = f1101, .json_order = o1101, .field_count = 3, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.rbac.v1.RoleBinding", .description = "Gives the rights of a role in one namespace."},
+    {.name = "k8s.io.api.rbac.v1.RoleBindingList", .short_name = "RoleBindingList", .descriptor = &k8s__io__api__rbac__v1__role_binding_list__descriptor, .fields = f1102, .json_order = o1102, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.RoleBindingList", .description = "A list of RoleBinding objects."},
+    {.name = "k8s.io.api.rbac.v1.RoleList", .short_name = "RoleList", .descriptor = &k8s__io__api__rbac__v1__role_list__descriptor, .fields = f1103, .json_order = o1103, .field_count = 2, .type_meta = 1, .group = "rbac.authorization.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.rbac.v1.RoleList", .description = "A list of Role objects."},
+    {.name = "k8s.io.api.rbac.v1.RoleRef", .short_name = "RoleRef", .descriptor = &k8s__io__api__rbac__v1__role_ref__descriptor, .fields = f1104, .json_order = o1104, .field_count = 3, .map_type = "atomic", .openapi = "io.k8s.api.rbac.v1.RoleRef", .description = "Names a role."},
+    {.name = "k8s.io.api.rbac.v1.Subject", .short_name = "Subject", .descriptor = &k8s__io__api__rbac__v1__subject__descriptor, .fields = f1105, .json_order = o1105, .field_count = 4, .map_type = "atomic", .openapi = "io.k8s.api.rbac.v1.Subject", .description = "Who gets rights."},
+    {.name = "k8s.io.api.resource.v1beta1.AllocatedDeviceStatus", .short_name = "AllocatedDeviceStatus", .descriptor = &k8s__io__api__resource__v1beta1__allocated_device_status__descriptor, .fields = f1106, .json_order = o1106, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.AllocatedDeviceStatus", .description = "The state of an allocated device, as its driver reports it."},
+    {.name = "k8s.io.api.resource.v1beta1.AllocationResult", .short_name = "AllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__allocation_result__descriptor, .fields = f1107, .json_order = o1107, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.AllocationResult", .description = "The devices that a claim has been given."},
+    {.name = "k8s.io.api.resource.v1beta1.BasicDevice", .short_name = "BasicDevice", .descriptor = &k8s__io__api__resource__v1beta1__basic_device__descriptor, .fields = f1108, .json_order = o1108, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.BasicDevice", .description = "The properties of a device. A name without a domain is in the domain of the driver."},
+    {.name = "k8s.io.api.resource.v1beta1.CELDeviceSelector", .short_name = "CELDeviceSelector", .descriptor = &k8s__io__api__resource__v1beta1__celdevice_selector__descriptor, .fields = f1109, .json_order = o1109, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.CELDeviceSelector", .description = "A CEL expression that selects devices."},
+    {.name = "k8s.io.api.resource.v1beta1.Device", .short_name = "Device", .descriptor = &k8s__io__api__resource__v1beta1__device__descriptor, .fields = f1110, .json_order = o1110, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.Device", .description = "A piece of hardware that can be allocated."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration", .short_name = "DeviceAllocationConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_allocation_configuration__descriptor, .fields = f1111, .json_order = o1111, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.DeviceAllocationConfiguration", .description = "Configuration that is handed to a driver with an allocation."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceAllocationResult", .short_name = "DeviceAllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__device_allocation_result__descriptor, .fields = f1112, .json_order = o1112, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceAllocationResult", .description = "The allocated devices and their configuration."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceAttribute", .short_name = "DeviceAttribute", .descriptor = &k8s__io__api__resource__v1beta1__device_attribute__descriptor, .fields = f1113, .json_order = o1113, .field_count = 4, .openapi = "io.k8s.api.resource.v1beta1.DeviceAttribute", .description = "A value of exactly one type."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceCapacity", .short_name = "DeviceCapacity", .descriptor = &k8s__io__api__resource__v1beta1__device_capacity__descriptor, .fields = f1114, .json_order = o1114, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceCapacity", .description = "An amount that a device has."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClaim", .short_name = "DeviceClaim", .descriptor = &k8s__io__api__resource__v1beta1__device_claim__descriptor, .fields = f1115, .json_order = o1115, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.DeviceClaim", .description = "The devices that a claim asks for."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClaimConfiguration", .short_name = "DeviceClaimConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_claim_configuration__descriptor, .fields = f1116, .json_order = o1116, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceClaimConfiguration", .description = "Configuration in a claim."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClass", .short_name = "DeviceClass", .descriptor = &k8s__io__api__resource__v1beta1__device_class__descriptor, .fields = f1117, .json_order = o1117, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.DeviceClass", .description = "A sort of devices that claims can ask for by name."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClassConfiguration", .short_name = "DeviceClassConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_class_configuration__descriptor, .fields = f1118, .json_order = o1118, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceClassConfiguration", .description = "Configuration in a class."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClassList", .short_name = "DeviceClassList", .descriptor = &k8s__io__api__resource__v1beta1__device_class_list__descriptor, .fields = f1119, .json_order = o1119, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.DeviceClassList", .description = "A list of DeviceClass objects."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceClassSpec", .short_name = "DeviceClassSpec", .descriptor = &k8s__io__api__resource__v1beta1__device_class_spec__descriptor, .fields = f1120, .json_order = o1120, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceClassSpec", .description = "The devices of a class and their configuration."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceConfiguration", .short_name = "DeviceConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__device_configuration__descriptor, .fields = f1121, .json_order = o1121, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceConfiguration", .description = "Configuration for a driver."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceConstraint", .short_name = "DeviceConstraint", .descriptor = &k8s__io__api__resource__v1beta1__device_constraint__descriptor, .fields = f1122, .json_order = o1122, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.DeviceConstraint", .description = "A condition on several devices of a claim."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceRequest", .short_name = "DeviceRequest", .descriptor = &k8s__io__api__resource__v1beta1__device_request__descriptor, .fields = f1123, .json_order = o1123, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.DeviceRequest", .description = "A request for devices of one class."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult", .short_name = "DeviceRequestAllocationResult", .descriptor = &k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor, .fields = f1124, .json_order = o1124, .field_count = 5, .openapi = "io.k8s.api.resource.v1beta1.DeviceRequestAllocationResult", .description = "A device that was allocated for a request."},
+    {.name = "k8s.io.api.resource.v1beta1.DeviceSelector", .short_name = "DeviceSelector", .descriptor = &k8s__io__api__resource__v1beta1__device_selector__descriptor, .fields = f1125, .json_order = o1125, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.DeviceSelector", .description = "A condition on a device."},
+    {.name = "k8s.io.api.resource.v1beta1.NetworkDeviceData", .short_name = "NetworkDeviceData", .descriptor = &k8s__io__api__resource__v1beta1__network_device_data__descriptor, .fields = f1126, .json_order = o1126, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.NetworkDeviceData", .description = "The addresses of a network device."},
+    {.name = "k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration", .short_name = "OpaqueDeviceConfiguration", .descriptor = &k8s__io__api__resource__v1beta1__opaque_device_configuration__descriptor, .fields = f1127, .json_order = o1127, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.OpaqueDeviceConfiguration", .description = "Parameters in a driver's own form."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaim", .short_name = "ResourceClaim", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim__descriptor, .fields = f1128, .json_order = o1128, .field_count = 3, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaim", .description = "A request for devices, which pods refer to."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference", .short_name = "ResourceClaimConsumerReference", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_consumer_reference__descriptor, .fields = f1129, .json_order = o1129, .field_count = 4, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimConsumerReference", .description = "A user of a claim, in the claim's namespace."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimList", .short_name = "ResourceClaimList", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_list__descriptor, .fields = f1130, .json_order = o1130, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimList", .description = "A list of ResourceClaim objects."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimSpec", .short_name = "ResourceClaimSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_spec__descriptor, .fields = f1131, .json_order = o1131, .field_count = 1, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimSpec", .description = "The request of a claim."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimStatus", .short_name = "ResourceClaimStatus", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_status__descriptor, .fields = f1132, .json_order = o1132, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimStatus", .description = "The allocation of a claim and its users."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplate", .short_name = "ResourceClaimTemplate", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template__descriptor, .fields = f1133, .json_order = o1133, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplate", .description = "A template from which each pod gets a ResourceClaim of its own."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplateList", .short_name = "ResourceClaimTemplateList", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template_list__descriptor, .fields = f1134, .json_order = o1134, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplateList", .description = "A list of ResourceClaimTemplate objects."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec", .short_name = "ResourceClaimTemplateSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_claim_template_spec__descriptor, .fields = f1135, .json_order = o1135, .field_count = 2, .openapi = "io.k8s.api.resource.v1beta1.ResourceClaimTemplateSpec", .description = "The claims that a template makes."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourcePool", .short_name = "ResourcePool", .descriptor = &k8s__io__api__resource__v1beta1__resource_pool__descriptor, .fields = f1136, .json_order = o1136, .field_count = 3, .openapi = "io.k8s.api.resource.v1beta1.ResourcePool", .description = "A set of devices of one driver, published in one or more slices."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceSlice", .short_name = "ResourceSlice", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice__descriptor, .fields = f1137, .json_order = o1137, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.resource.v1beta1.ResourceSlice", .description = "Devices of a pool, as their driver publishes them."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceSliceList", .short_name = "ResourceSliceList", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice_list__descriptor, .fields = f1138, .json_order = o1138, .field_count = 2, .type_meta = 1, .group = "resource.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.resource.v1beta1.ResourceSliceList", .description = "A list of ResourceSlice objects."},
+    {.name = "k8s.io.api.resource.v1beta1.ResourceSliceSpec", .short_name = "ResourceSliceSpec", .descriptor = &k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor, .fields = f1139, .json_order = o1139, .field_count = 6, .openapi = "io.k8s.api.resource.v1beta1.ResourceSliceSpec", .description = "Devices and the nodes that reach them: exactly one of nodeName, nodeSelector and allNodes is set."},
+    {.name = "k8s.io.api.scheduling.v1.PriorityClass", .short_name = "PriorityClass", .descriptor = &k8s__io__api__scheduling__v1__priority_class__descriptor, .fields = f1140, .json_order = o1140, .field_count = 5, .type_meta = 1, .group = "scheduling.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.scheduling.v1.PriorityClass", .description = "A name for a priority of pods."},
+    {.name = "k8s.io.api.scheduling.v1.PriorityClassList", .short_name = "PriorityClassList", .descriptor = &k8s__io__api__scheduling__v1__priority_class_list__descriptor, .fields = f1141, .json_order = o1141, .field_count = 2, .type_meta = 1, .group = "scheduling.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.scheduling.v1.PriorityClassList", .description = "A list of PriorityClass objects."},
+    {.name = "k8s.io.api.storage.v1.CSIDriver", .short_name = "CSIDriver", .descriptor = &k8s__io__api__storage__v1__csidriver__descriptor, .fields = f1142, .json_order = o1142, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSIDriver", .description = "Tells the cluster how to deal with a CSI driver. Its name is the driver's."},
+    {.name = "k8s.io.api.storage.v1.CSIDriverList", .short_name = "CSIDriverList", .descriptor = &k8s__io__api__storage__v1__csidriver_list__descriptor, .fields = f1143, .json_order = o1143, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSIDriverList", .description = "A list of CSIDriver objects."},
+    {.name = "k8s.io.api.storage.v1.CSIDriverSpec", .short_name = "CSIDriverSpec", .descriptor = &k8s__io__api__storage__v1__csidriver_spec__descriptor, .fields = f1144, .json_order = o1144, .field_count = 8, .openapi = "io.k8s.api.storage.v1.CSIDriverSpec", .description = "What a CSI driver needs and can do."},
+    {.name = "k8s.io.api.storage.v1.CSINode", .short_name = "CSINode", .descriptor = &k8s__io__api__storage__v1__csinode__descriptor, .fields = f1145, .json_order = o1145, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSINode", .description = "The CSI drivers on a node. Its name is the node's."},
+    {.name = "k8s.io.api.storage.v1.CSINodeDriver", .short_name = "CSINodeDriver", .descriptor = &k8s__io__api__storage__v1__csinode_driver__descriptor, .fields = f1146, .json_order = o1146, .field_count = 4, .openapi = "io.k8s.api.storage.v1.CSINodeDriver", .description = "One CSI driver on a node."},
+    {.name = "k8s.io.api.storage.v1.CSINodeList", .short_name = "CSINodeList", .descriptor = &k8s__io__api__storage__v1__csinode_list__descriptor, .fields = f1147, .json_order = o1147, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSINodeList", .description = "A list of CSINode objects."},
+    {.name = "k8s.io.api.storage.v1.CSINodeSpec", .short_name = "CSINodeSpec", .descriptor = &k8s__io__api__storage__v1__csinode_spec__descriptor, .fields = f1148, .json_order = o1148, .field_count = 1, .openapi = "io.k8s.api.storage.v1.CSINodeSpec", .description = "The CSI drivers on a node."},
+    {.name = "k8s.io.api.storage.v1.CSIStorageCapacity", .short_name = "CSIStorageCapacity", .descriptor = &k8s__io__api__storage__v1__csistorage_capacity__descriptor, .fields = f1149, .json_order = o1149, .field_count = 5, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.CSIStorageCapacity", .description = "How much room there is for new volumes of a class in one place."},
+    {.name = "k8s.io.api.storage.v1.CSIStorageCapacityList", .short_name = "CSIStorageCapacityList", .descriptor = &k8s__io__api__storage__v1__csistorage_capacity_list__descriptor, .fields = f1150, .json_order = o1150, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.CSIStorageCapacityList", .description = "A list of CSIStorageCapacity objects."},
+    {.name = "k8s.io.api.storage.v1.StorageClass", .short_name = "StorageClass", .descriptor = &k8s__io__api__storage__v1__storage_class__descriptor, .fields = f1151, .json_order = o1151, .field_count = 8, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.StorageClass", .description = "A kind of storage, with the provisioner that makes its volumes."},
+    {.name = "k8s.io.api.storage.v1.StorageClassList", .short_name = "StorageClassList", .descriptor = &k8s__io__api__storage__v1__storage_class_list__descriptor, .fields = f1152, .json_order = o1152, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.StorageClassList", .description = "A list of StorageClass objects."},
+    {.name = "k8s.io.api.storage.v1.TokenRequest", .short_name = "TokenRequest", .descriptor = &k8s__io__api__storage__v1__token_request__descriptor, .fields = f1153, .json_order = o1153, .field_count = 2, .openapi = "io.k8s.api.storage.v1.TokenRequest", .description = "A token that a driver gets."},
+    {.name = "k8s.io.api.storage.v1.VolumeAttachment", .short_name = "VolumeAttachment", .descriptor = &k8s__io__api__storage__v1__volume_attachment__descriptor, .fields = f1154, .json_order = o1154, .field_count = 3, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "object", .openapi = "io.k8s.api.storage.v1.VolumeAttachment", .description = "A volume that is, or shall be, attached to a node."},
+    {.name = "k8s.io.api.storage.v1.VolumeAttachmentList", .short_name = "VolumeAttachmentList", .descriptor = &k8s__io__api__storage__v1__volume_attachment_list__descriptor, .fields = f1155, .json_order = o1155, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1", .metadata = "list", .openapi = "io.k8s.api.storage.v1.VolumeAttachmentList", .description = "A list of VolumeAttachment objects."},
+    {.name = "k8s.io.api.storage.v1.VolumeAttachmentSource", .short_name = "VolumeAttachmentSource", .descriptor = &k8s__io__api__storage__v1__volume_attachment_source__descriptor, .fields = f1156, .json_order = o1156, .field_count = 2, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentSource", .description = "The volume to attach. Just one member is set."},
+    {.name = "k8s.io.api.storage.v1.VolumeAttachmentSpec", .short_name = "VolumeAttachmentSpec", .descriptor = &k8s__io__api__storage__v1__volume_attachment_spec__descriptor, .fields = f1157, .json_order = o1157, .field_count = 3, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentSpec", .description = "A volume and a node."},
+    {.name = "k8s.io.api.storage.v1.VolumeAttachmentStatus", .short_name = "VolumeAttachmentStatus", .descriptor = &k8s__io__api__storage__v1__volume_attachment_status__descriptor, .fields = f1158, .json_order = o1158, .field_count = 4, .openapi = "io.k8s.api.storage.v1.VolumeAttachmentStatus", .description = "Whether a volume is attached."},
+    {.name = "k8s.io.api.storage.v1.VolumeError", .short_name = "VolumeError", .descriptor = &k8s__io__api__storage__v1__volume_error__descriptor, .fields = f1159, .json_order = o1159, .field_count = 2, .openapi = "io.k8s.api.storage.v1.VolumeError", .description = "Something that went wrong with a volume."},
+    {.name = "k8s.io.api.storage.v1.VolumeNodeResources", .short_name = "VolumeNodeResources", .descriptor = &k8s__io__api__storage__v1__volume_node_resources__descriptor, .fields = f1160, .json_order = o1160, .field_count = 1, .openapi = "io.k8s.api.storage.v1.VolumeNodeResources", .description = "How many volumes a node can take."},
+    {.name = "k8s.io.api.storage.v1beta1.VolumeAttributesClass", .short_name = "VolumeAttributesClass", .descriptor = &k8s__io__api__storage__v1beta1__volume_attributes_class__descriptor, .fields = f1161, .json_order = o1161, .field_count = 3, .type_meta = 1, .group = "storage.k8s.io", .version = "v1beta1", .metadata = "object", .openapi = "io.k8s.api.storage.v1beta1.VolumeAttributesClass", .description = "Settings of volumes that their CSI driver can change while they exist. A claim chooses a class by its name."},
+    {.name = "k8s.io.api.storage.v1beta1.VolumeAttributesClassList", .short_name = "VolumeAttributesClassList", .descriptor = &k8s__io__api__storage__v1beta1__volume_attributes_class_list__descriptor, .fields = f1162, .json_order = o1162, .field_count = 2, .type_meta = 1, .group = "storage.k8s.io", .version = "v1beta1", .metadata = "list", .openapi = "io.k8s.api.storage.v1beta1.VolumeAttributesClassList", .description = "A list of VolumeAttributesClass objects."},
+    {.name = "martlet.unstructured.Object", .short_name = "Object", .descriptor = &martlet__unstructured__object__descriptor, .fields = f1163, .json_order = o1163, .field_count = 4, .json_form = "unstructured"},
+    {.name = "martlet.unstructured.ObjectList", .short_name = "ObjectList", .descriptor = &martlet__unstructured__object_list__descriptor, .fields = f1164, .json_order = o1164, .field_count = 4, .json_form = "unstructured-list"},
+    {.name = "martlet.store.Entry", .short_name = "Entry", .descriptor = &martlet__store__entry__descriptor, .fields = f1165, .json_order = o1165, .field_count = 4},
+    {.name = "martlet.store.VoteRequest", .short_name = "VoteRequest", .descriptor = &martlet__store__vote_request__descriptor, .fields = f1166, .json_order = o1166, .field_count = 4},
+    {.name = "martlet.store.VoteResponse", .short_name = "VoteResponse", .descriptor = &martlet__store__vote_response__descriptor, .fields = f1167, .json_order = o1167, .field_count = 2},
+    {.name = "martlet.store.Append", .short_name = "Append", .descriptor = &martlet__store__append__descriptor, .fields = f1168, .json_order = o1168, .field_count = 4},
+    {.name = "martlet.store.AppendAccepted", .short_name = "AppendAccepted", .descriptor = &martlet__store__append_accepted__descriptor, .fields = f1169, .json_order = o1169, .field_count = 1},
+    {.name = "martlet.store.AppendRejected", .short_name = "AppendRejected", .descriptor = &martlet__store__append_rejected__descriptor, .fields = f1170, .json_order = o1170, .field_count = 2},
+    {.name = "martlet.store.Heartbeat", .short_name = "Heartbeat", .descriptor = &martlet__store__heartbeat__descriptor, .fields = f1171, .json_order = o1171, .field_count = 2},
+    {.name = "martlet.store.HeartbeatResponse", .short_name = "HeartbeatResponse", .descriptor = &martlet__store__heartbeat_response__descriptor, .fields = f1172, .json_order = o1172, .field_count = 1},
+    {.name = "martlet.store.Proposal", .short_name = "Proposal", .descriptor = &martlet__store__proposal__descriptor, .fields = f1173, .json_order = o1173, .field_count = 1},
+    {.name = "martlet.store.ReadRequest", .short_name = "ReadRequest", .descriptor = &martlet__store__read_request__descriptor, .fields = f1174, .json_order = o1174, .field_count = 1},
+    {.name = "martlet.store.ReadResponse", .short_name = "ReadResponse", .descriptor = &martlet__store__read_response__descriptor, .fields = f1175, .json_order = o1175, .field_count = 2},
+    {.name = "martlet.store.Snapshot", .short_name = "Snapshot", .descriptor = &martlet__store__snapshot__descriptor, .fields = f1176, .json_order = o1176, .field_count = 3},
     {.name = "martlet.store.TimeoutNow", .short_name = "TimeoutNow", .descriptor = &martlet__store__timeout_now__descriptor},
-    {.name = "martlet.store.RaftMessage", .short_name = "RaftMessage", .descriptor = &martlet__store__raft_message__descriptor, .fields = f1173, .json_order = o1173, .field_count = 15},
-    {.name = "martlet.store.RaftBatch", .short_name = "RaftBatch", .descriptor = &martlet__store__raft_batch__descriptor, .fields = f1174, .json_order = o1174, .field_count = 1},
+    {.name = "martlet.store.RaftMessage", .short_name = "RaftMessage", .descriptor = &martlet__store__raft_message__descriptor, .fields = f1178, .json_order = o1178, .field_count = 15},
+    {.name = "martlet.store.RaftBatch", .short_name = "RaftBatch", .descriptor = &martlet__store__raft_batch__descriptor, .fields = f1179, .json_order = o1179, .field_count = 1},
     {.name = "martlet.store.RaftAnswer", .short_name = "RaftAnswer", .descriptor = &martlet__store__raft_answer__descriptor},
-    {.name = "martlet.store.SnapshotChunk", .short_name = "SnapshotChunk", .descriptor = &martlet__store__snapshot_chunk__descriptor, .fields = f1176, .json_order = o1176, .field_count = 3},
+    {.name = "martlet.store.SnapshotChunk", .short_name = "SnapshotChunk", .descriptor = &martlet__store__snapshot_chunk__descriptor, .fields = f1181, .json_order = o1181, .field_count = 3},
     {.name = "martlet.store.SnapshotAnswer", .short_name = "SnapshotAnswer", .descriptor = &martlet__store__snapshot_answer__descriptor},
-    {.name = "martlet.store.LeaseRenewal", .short_name = "LeaseRenewal", .descriptor = &martlet__store__lease_renewal__descriptor, .fields = f1178, .json_order = o1178, .field_count = 1},
-    {.name = "martlet.store.LeaseRemainder", .short_name = "LeaseRemainder", .descriptor = &martlet__store__lease_remainder__descriptor, .fields = f1179, .json_order = o1179, .field_count = 1},
-    {.name = "ttrpc.Request", .short_name = "Request", .descriptor = &ttrpc__request__descriptor, .fields = f1180, .json_order = o1180, .field_count = 5},
-    {.name = "ttrpc.Response", .short_name = "Response", .descriptor = &ttrpc__response__descriptor, .fields = f1181, .json_order = o1181, .field_count = 2},
-    {.name = "ttrpc.StringList", .short_name = "StringList", .descriptor = &ttrpc__string_list__descriptor, .fields = f1182, .json_order = o1182, .field_count = 1},
-    {.name = "ttrpc.KeyValue", .short_name = "KeyValue", .descriptor = &ttrpc__key_value__descriptor, .fields = f1183, .json_order = o1183, .field_count = 2},
+    {.name = "martlet.store.LeaseRenewal", .short_name = "LeaseRenewal", .descriptor = &martlet__store__lease_renewal__descriptor, .fields = f1183, .json_order = o1183, .field_count = 1},
+    {.name = "martlet.store.LeaseRemainder", .short_name = "LeaseRemainder", .descriptor = &martlet__store__lease_remainder__descriptor, .fields = f1184, .json_order = o1184, .field_count = 1},
+    {.name = "ttrpc.Request", .short_name = "Request", .descriptor = &ttrpc__request__descriptor, .fields = f1185, .json_order = o1185, .field_count = 5},
+    {.name = "ttrpc.Response", .short_name = "Response", .descriptor = &ttrpc__response__descriptor, .fields = f1186, .json_order = o1186, .field_count = 2},
+    {.name = "ttrpc.StringList", .short_name = "StringList", .descriptor = &ttrpc__string_list__descriptor, .fields = f1187, .json_order = o1187, .field_count = 1},
+    {.name = "ttrpc.KeyValue", .short_name = "KeyValue", .descriptor = &ttrpc__key_value__descriptor, .fields = f1188, .json_order = o1188, .field_count = 2},
 };
 
 const martlet_message *martlet_message_at(uint32_t index) { return &messages[index]; }
-uint32_t martlet_message_count(void) { return 1184; }
+uint32_t martlet_message_count(void) { return 1189; }

@@ -124,6 +124,12 @@ package struct ControllerManager: Sendable {
         if self.configuration.features.has(.dynamicResourceAllocation) {
             controllers += [ResourceClaimController(), ResourceClaimCleaner()]
         }
+        if self.configuration.features.has(.volumeAttributesClass) {
+            controllers.append(AttributesClassProtectionController())
+        }
+        if self.configuration.features.has(.clusterTrustBundle), !self.configuration.rootCAPEM.isEmpty {
+            controllers.append(TrustBundlePublisher(rootCAPEM: self.configuration.rootCAPEM))
+        }
         if let authority = self.configuration.signingAuthority {
             controllers.append(CertificateSigningController(authority: authority))
         }

@@ -37,6 +37,7 @@ struct KubeletFixture {
         }
 
         func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }
+        func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] { [] }
         func services() -> [CoreV1.Service] { [] }
 
         func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {

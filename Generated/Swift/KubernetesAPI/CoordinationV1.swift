@@ -7,7 +7,7 @@ package enum CoordinationV1 {}
 extension CoordinationV1 {
     /// k8s.io.api.coordination.v1.Lease
     package struct Lease: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -22,7 +22,7 @@ extension CoordinationV1 {
 
     /// k8s.io.api.coordination.v1.LeaseList
     package struct LeaseList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -37,7 +37,7 @@ extension CoordinationV1 {
 
     /// k8s.io.api.coordination.v1.LeaseSpec
     package struct LeaseSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var holderIdentity: String? {

@@ -7,7 +7,7 @@ package enum DiscoveryV1 {}
 extension DiscoveryV1 {
     /// k8s.io.api.discovery.v1.Endpoint
     package struct Endpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var addresses: [String] {
@@ -46,7 +46,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.EndpointConditions
     package struct EndpointConditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ready: Bool? {
@@ -65,7 +65,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.EndpointHints
     package struct EndpointHints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var forZones: [DiscoveryV1.ForZone] {
@@ -76,7 +76,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String? {
@@ -99,7 +99,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.EndpointSlice
     package struct EndpointSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -122,7 +122,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.EndpointSliceList
     package struct EndpointSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -137,7 +137,7 @@ extension DiscoveryV1 {
 
     /// k8s.io.api.discovery.v1.ForZone
     package struct ForZone: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {

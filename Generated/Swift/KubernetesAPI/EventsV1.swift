@@ -7,7 +7,7 @@ package enum EventsV1 {}
 extension EventsV1 {
     /// k8s.io.api.events.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -74,7 +74,7 @@ extension EventsV1 {
 
     /// k8s.io.api.events.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -89,7 +89,7 @@ extension EventsV1 {
 
     /// k8s.io.api.events.v1.EventSeries
     package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var count: Int32 {

@@ -7,7 +7,7 @@ package enum FlowControlV1 {}
 extension FlowControlV1 {
     /// k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
     package struct ExemptPriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nominalConcurrencyShares: Int32? {
@@ -22,7 +22,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod
     package struct FlowDistinguisherMethod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1030) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -33,7 +33,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowSchema
     package struct FlowSchema: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1031) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -52,7 +52,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowSchemaCondition
     package struct FlowSchemaCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1032) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -79,7 +79,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowSchemaList
     package struct FlowSchemaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1030) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1033) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -94,7 +94,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowSchemaSpec
     package struct FlowSchemaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1031) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1034) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var priorityLevelConfiguration: FlowControlV1.PriorityLevelConfigurationReference {
@@ -117,7 +117,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.FlowSchemaStatus
     package struct FlowSchemaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1032) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1035) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [FlowControlV1.FlowSchemaCondition] {
@@ -128,7 +128,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.GroupSubject
     package struct GroupSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1033) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1036) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -139,7 +139,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.LimitResponse
     package struct LimitResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1034) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1037) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -154,7 +154,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
     package struct LimitedPriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1035) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1038) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nominalConcurrencyShares: Int32? {
@@ -177,7 +177,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.NonResourcePolicyRule
     package struct NonResourcePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1036) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1039) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -192,7 +192,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects
     package struct PolicyRulesWithSubjects: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1037) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1040) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var subjects: [FlowControlV1.Subject] {
@@ -211,7 +211,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration
     package struct PriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1038) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1041) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -230,7 +230,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition
     package struct PriorityLevelConfigurationCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1039) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1042) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -257,7 +257,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList
     package struct PriorityLevelConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1040) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1043) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -272,7 +272,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference
     package struct PriorityLevelConfigurationReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1041) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1044) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -283,7 +283,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec
     package struct PriorityLevelConfigurationSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1042) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1045) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -302,7 +302,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus
     package struct PriorityLevelConfigurationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1043) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1046) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [FlowControlV1.PriorityLevelConfigurationCondition] {
@@ -313,7 +313,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.QueuingConfiguration
     package struct QueuingConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1044) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1047) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var queues: Int32 {
@@ -332,7 +332,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.ResourcePolicyRule
     package struct ResourcePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1045) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1048) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -359,7 +359,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.ServiceAccountSubject
     package struct ServiceAccountSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1046) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1049) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -374,7 +374,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.Subject
     package struct Subject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1047) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1050) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -397,7 +397,7 @@ extension FlowControlV1 {
 
     /// k8s.io.api.flowcontrol.v1.UserSubject
     package struct UserSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1048) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1051) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {

@@ -7,7 +7,7 @@ package enum MetaV1beta1 {}
 extension MetaV1beta1 {
     /// k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
     package struct PartialObjectMetadataList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1049) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1052) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [MetaV1.PartialObjectMetadata] {

@@ -7,7 +7,7 @@ package enum MetricsV1beta1 {}
 extension MetricsV1beta1 {
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
     package struct ContainerMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1050) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1053) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -22,7 +22,7 @@ extension MetricsV1beta1 {
 
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
     package struct NodeMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1051) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1054) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -45,7 +45,7 @@ extension MetricsV1beta1 {
 
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
     package struct NodeMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1052) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1055) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -60,7 +60,7 @@ extension MetricsV1beta1 {
 
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
     package struct PodMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1053) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1056) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -83,7 +83,7 @@ extension MetricsV1beta1 {
 
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
     package struct PodMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1054) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1057) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

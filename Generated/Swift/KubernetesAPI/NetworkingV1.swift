@@ -7,7 +7,7 @@ package enum NetworkingV1 {}
 extension NetworkingV1 {
     /// k8s.io.api.networking.v1.HTTPIngressPath
     package struct HTTPIngressPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1055) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1058) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var path: String {
@@ -26,7 +26,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.HTTPIngressRuleValue
     package struct HTTPIngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1056) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1059) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var paths: [NetworkingV1.HTTPIngressPath] {
@@ -37,7 +37,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IPBlock
     package struct IPBlock: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1057) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1060) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cidr: String {
@@ -52,7 +52,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.Ingress
     package struct Ingress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1058) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -71,7 +71,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressBackend
     package struct IngressBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1059) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: CoreV1.TypedLocalObjectReference? {
@@ -86,7 +86,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressClass
     package struct IngressClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1060) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -101,7 +101,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressClassList
     package struct IngressClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -116,7 +116,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressClassParametersReference
     package struct IngressClassParametersReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroup: String? {
@@ -143,7 +143,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressClassSpec
     package struct IngressClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var controller: String {
@@ -158,7 +158,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressList
     package struct IngressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -173,7 +173,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressLoadBalancerIngress
     package struct IngressLoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -192,7 +192,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressLoadBalancerStatus
     package struct IngressLoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ingress: [NetworkingV1.IngressLoadBalancerIngress] {
@@ -203,7 +203,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressPortStatus
     package struct IngressPortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1070) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var port: Int32 {
@@ -222,7 +222,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressRule
     package struct IngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1071) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var host: String {
@@ -237,7 +237,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressRuleValue
     package struct IngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1072) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var http: NetworkingV1.HTTPIngressRuleValue? {
@@ -248,7 +248,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressServiceBackend
     package struct IngressServiceBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1070) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1073) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -263,7 +263,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressSpec
     package struct IngressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1071) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1074) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var defaultBackend: NetworkingV1.IngressBackend? {
@@ -286,7 +286,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressStatus
     package struct IngressStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1072) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1075) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var loadBalancer: NetworkingV1.IngressLoadBalancerStatus {
@@ -297,7 +297,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.IngressTLS
     package struct IngressTLS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1073) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var hosts: [String] {
@@ -312,7 +312,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicy
     package struct NetworkPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1074) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -327,7 +327,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicyEgressRule
     package struct NetworkPolicyEgressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1075) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ports: [NetworkingV1.NetworkPolicyPort] {
@@ -342,7 +342,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicyIngressRule
     package struct NetworkPolicyIngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ports: [NetworkingV1.NetworkPolicyPort] {
@@ -357,7 +357,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicyList
     package struct NetworkPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -372,7 +372,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicyPeer
     package struct NetworkPolicyPeer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSelector: MetaV1.LabelSelector? {
@@ -391,7 +391,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicyPort
     package struct NetworkPolicyPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var `protocol`: String? {
@@ -410,7 +410,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.NetworkPolicySpec
     package struct NetworkPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSelector: MetaV1.LabelSelector {
@@ -433,7 +433,7 @@ extension NetworkingV1 {
 
     /// k8s.io.api.networking.v1.ServiceBackendPort
     package struct ServiceBackendPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1084) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {

@@ -7,7 +7,7 @@ package enum NodeV1 {}
 extension NodeV1 {
     /// k8s.io.api.node.v1.Overhead
     package struct Overhead: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1085) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podFixed: [String: Resource.Quantity] {
@@ -18,7 +18,7 @@ extension NodeV1 {
 
     /// k8s.io.api.node.v1.RuntimeClass
     package struct RuntimeClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1086) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -41,7 +41,7 @@ extension NodeV1 {
 
     /// k8s.io.api.node.v1.RuntimeClassList
     package struct RuntimeClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1084) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1087) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -56,7 +56,7 @@ extension NodeV1 {
 
     /// k8s.io.api.node.v1.Scheduling
     package struct Scheduling: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1085) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1088) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodeSelector: [String: String] {

@@ -7,7 +7,7 @@ package enum PolicyV1 {}
 extension PolicyV1 {
     /// k8s.io.api.policy.v1.Eviction
     package struct Eviction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1086) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1089) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -22,7 +22,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudget
     package struct PodDisruptionBudget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1087) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1090) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -41,7 +41,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetList
     package struct PodDisruptionBudgetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1088) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1091) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -56,7 +56,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetSpec
     package struct PodDisruptionBudgetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1089) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1092) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var minAvailable: IntStr.IntOrString? {
@@ -79,7 +79,7 @@ extension PolicyV1 {
 
     /// k8s.io.api.policy.v1.PodDisruptionBudgetStatus
     package struct PodDisruptionBudgetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1090) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1093) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var observedGeneration: Int64 {

@@ -7,7 +7,7 @@ package enum RBACV1 {}
 extension RBACV1 {
     /// k8s.io.api.rbac.v1.AggregationRule
     package struct AggregationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1091) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1094) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var clusterRoleSelectors: [MetaV1.LabelSelector] {
@@ -18,7 +18,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.ClusterRole
     package struct ClusterRole: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1092) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1095) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -37,7 +37,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.ClusterRoleBinding
     package struct ClusterRoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1093) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1096) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -56,7 +56,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.ClusterRoleBindingList
     package struct ClusterRoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1094) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1097) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -71,7 +71,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.ClusterRoleList
     package struct ClusterRoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1095) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1098) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -86,7 +86,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.PolicyRule
     package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1096) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1099) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbs: [String] {
@@ -113,7 +113,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.Role
     package struct Role: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1097) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1100) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -128,7 +128,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.RoleBinding
     package struct RoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1098) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -147,7 +147,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.RoleBindingList
     package struct RoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1099) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -162,7 +162,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.RoleList
     package struct RoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1100) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1103) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -177,7 +177,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.RoleRef
     package struct RoleRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1101) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1104) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroup: String {
@@ -196,7 +196,7 @@ extension RBACV1 {
 
     /// k8s.io.api.rbac.v1.Subject
     package struct Subject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1102) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1105) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {

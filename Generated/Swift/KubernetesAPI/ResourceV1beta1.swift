@@ -7,7 +7,7 @@ package enum ResourceV1beta1 {}
 extension ResourceV1beta1 {
     /// k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
     package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1103) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -38,7 +38,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.AllocationResult
     package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1104) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devices: ResourceV1beta1.DeviceAllocationResult {
@@ -53,7 +53,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.BasicDevice
     package struct BasicDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1105) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: [String: ResourceV1beta1.DeviceAttribute] {
@@ -68,7 +68,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.CELDeviceSelector
     package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var expression: String {
@@ -79,7 +79,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -94,7 +94,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
     package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var source: String {
@@ -113,7 +113,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceAllocationResult
     package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var results: [ResourceV1beta1.DeviceRequestAllocationResult] {
@@ -128,7 +128,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceAttribute
     package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var int: Int64? {
@@ -151,7 +151,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceCapacity
     package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: Resource.Quantity {
@@ -162,7 +162,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClaim
     package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requests: [ResourceV1beta1.DeviceRequest] {
@@ -181,7 +181,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
     package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requests: [String] {
@@ -196,7 +196,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClass
     package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -211,7 +211,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClassConfiguration
     package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var deviceConfiguration: ResourceV1beta1.DeviceConfiguration {
@@ -222,7 +222,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClassList
     package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -237,7 +237,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceClassSpec
     package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var selectors: [ResourceV1beta1.DeviceSelector] {
@@ -252,7 +252,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceConfiguration
     package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var opaque: ResourceV1beta1.OpaqueDeviceConfiguration? {
@@ -263,7 +263,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceConstraint
     package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requests: [String] {
@@ -278,7 +278,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceRequest
     package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -309,7 +309,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
     package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: String {
@@ -336,7 +336,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.DeviceSelector
     package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cel: ResourceV1beta1.CELDeviceSelector? {
@@ -347,7 +347,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.NetworkDeviceData
     package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var interfaceName: String {
@@ -366,7 +366,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
     package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {
@@ -381,7 +381,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -400,7 +400,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
     package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiGroup: String {
@@ -423,7 +423,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -438,7 +438,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimSpec
     package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devices: ResourceV1beta1.DeviceClaim {
@@ -449,7 +449,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimStatus
     package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allocation: ResourceV1beta1.AllocationResult? {
@@ -468,7 +468,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplate
     package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -483,7 +483,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -498,7 +498,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
     package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -513,7 +513,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourcePool
     package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -532,7 +532,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceSlice
     package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -547,7 +547,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -562,7 +562,7 @@ extension ResourceV1beta1 {
 
     /// k8s.io.api.resource.v1beta1.ResourceSliceSpec
     package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var driver: String {

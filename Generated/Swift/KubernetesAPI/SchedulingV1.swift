@@ -7,7 +7,7 @@ package enum SchedulingV1 {}
 extension SchedulingV1 {
     /// k8s.io.api.scheduling.v1.PriorityClass
     package struct PriorityClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -34,7 +34,7 @@ extension SchedulingV1 {
 
     /// k8s.io.api.scheduling.v1.PriorityClassList
     package struct PriorityClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

@@ -7,7 +7,7 @@ package enum StorageV1 {}
 extension StorageV1 {
     /// k8s.io.api.storage.v1.CSIDriver
     package struct CSIDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -22,7 +22,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSIDriverList
     package struct CSIDriverList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -37,7 +37,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSIDriverSpec
     package struct CSIDriverSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attachRequired: Bool? {
@@ -76,7 +76,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSINode
     package struct CSINode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -91,7 +91,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSINodeDriver
     package struct CSINodeDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -114,7 +114,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSINodeList
     package struct CSINodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -129,7 +129,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSINodeSpec
     package struct CSINodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var drivers: [StorageV1.CSINodeDriver] {
@@ -140,7 +140,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSIStorageCapacity
     package struct CSIStorageCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -167,7 +167,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.CSIStorageCapacityList
     package struct CSIStorageCapacityList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -182,7 +182,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.StorageClass
     package struct StorageClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -221,7 +221,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.StorageClassList
     package struct StorageClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -236,7 +236,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.TokenRequest
     package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var audience: String {
@@ -251,7 +251,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeAttachment
     package struct VolumeAttachment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -270,7 +270,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeAttachmentList
     package struct VolumeAttachmentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1155) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {
@@ -285,7 +285,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeAttachmentSource
     package struct VolumeAttachmentSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1156) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var persistentVolumeName: String? {
@@ -300,7 +300,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeAttachmentSpec
     package struct VolumeAttachmentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1157) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attacher: String {
@@ -319,7 +319,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeAttachmentStatus
     package struct VolumeAttachmentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1155) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1158) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attached: Bool {
@@ -342,7 +342,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeError
     package struct VolumeError: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1156) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1159) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var time: MetaV1.Time {
@@ -357,7 +357,7 @@ extension StorageV1 {
 
     /// k8s.io.api.storage.v1.VolumeNodeResources
     package struct VolumeNodeResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1157) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1160) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var count: Int32? {

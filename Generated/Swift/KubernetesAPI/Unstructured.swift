@@ -7,7 +7,7 @@ package enum Unstructured {}
 extension Unstructured {
     /// martlet.unstructured.Object
     package struct Object: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1158) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1163) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -30,7 +30,7 @@ extension Unstructured {
 
     /// martlet.unstructured.ObjectList
     package struct ObjectList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1159) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1164) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

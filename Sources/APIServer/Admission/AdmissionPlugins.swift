@@ -23,7 +23,7 @@ struct AdmissionPlugins {
         "ValidatingAdmissionWebhook", "ResourceQuota",
     ]
     /// On by default, and only about kinds that Kubernetes 1.32 does not serve unless told to: there is nothing to do.
-    private static let idle: Set<String> = ["ClusterTrustBundleAttest", "MutatingAdmissionPolicy", "AlwaysAdmit"]
+    private static let idle: Set<String> = ["MutatingAdmissionPolicy", "AlwaysAdmit"]
 
     private var steps: [String: any AdmissionStep] = [:]
 

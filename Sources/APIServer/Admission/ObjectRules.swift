@@ -16,6 +16,7 @@ enum ObjectRules {
         let place = errors.firstIndex { !$0.field.description.hasPrefix("metadata") } ?? errors.endIndex
         errors.insert(contentsOf: SigningRequestContent.requestErrors(object), at: place)
         errors += Validation.versionErrors(object, from: nil, served: call.definition)
+        errors += TrustBundleContent.errors(object)
         try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 
@@ -32,7 +33,7 @@ enum ObjectRules {
                 features: features
             )
             + Validation.versionErrors(object, from: old, served: call.definition)
-            + SigningRequestContent.certificateErrors(object)
+            + SigningRequestContent.certificateErrors(object) + TrustBundleContent.errors(object)
         try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 

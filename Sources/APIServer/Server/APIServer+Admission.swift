@@ -39,6 +39,7 @@ extension APIServer {
         plugins.add("RuntimeClass", PodRuntimeClass(stored: stored))
         plugins.add("CertificateApproval", CertificateApproval(permission: signers))
         plugins.add("CertificateSigning", CertificateSigning(permission: signers))
+        plugins.add("ClusterTrustBundleAttest", ClusterTrustBundleAttest(permission: signers))
         plugins.add("CertificateSubjectRestriction", CertificateSubjectRestriction())
         plugins.add("DefaultIngressClass", DefaultIngressClass(stored: stored))
         plugins.add("DenyServiceExternalIPs", DenyServiceExternalIPs())

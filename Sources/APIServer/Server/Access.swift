@@ -13,9 +13,9 @@ struct Access: Sendable {
     let usesRoles: Bool
     let servers: RemoteServers
     private let issuers: OpenIDProviders
-    private let stored: StoredObjects
     private let modes: [String]
     private let nodes: NodePods?
+    private let nodeAuthorizer: NodeAuthorizer?
 
     init(
         configuration: APIServer.Configuration,
@@ -24,19 +24,20 @@ struct Access: Sendable {
         servers: RemoteServers
     ) throws {
         self.servers = servers
-        self.stored = stored
         self.modes = configuration.authorizationModes
         self.roles = RoleAuthorizer(stored, watchCaches)
         self.nodes = configuration.authorizationModes.contains("Node") ? NodePods(stored, watchCaches) : nil
+        self.nodeAuthorizer = self.nodes.map {
+            NodeAuthorizer(stored: stored, pods: $0, features: configuration.features)
+        }
         self.usesRoles = configuration.authorizationModes.contains("RBAC")
         let webhooks = configuration.authorizationWebhooks
         self.authorizer = ReplaceableAuthorizer(
             try Self.chain(
                 self.modes,
                 webhooks: webhooks,
-                stored: stored,
                 roles: self.roles,
-                nodes: self.nodes,
+                nodes: self.nodeAuthorizer,
                 servers: servers
             )
         )
@@ -86,9 +87,8 @@ struct Access: Sendable {
         let chain = try Self.chain(
             file.modes,
             webhooks: file.webhooks,
-            stored: self.stored,
             roles: self.roles,
-            nodes: self.nodes,
+            nodes: self.nodeAuthorizer,
             servers: self.servers
         )
         self.authorizer.chain.replace(by: chain)
@@ -111,9 +111,8 @@ struct Access: Sendable {
     private static func chain(
         _ modes: [String],
         webhooks: [AuthorizationWebhook],
-        stored: StoredObjects,
         roles: RoleAuthorizer?,
-        nodes: NodePods?,
+        nodes: NodeAuthorizer?,
         servers: RemoteServers
     ) throws -> AuthorizerChain {
         var chain = AuthorizerChain(authorizers: [ComponentAuthorizer()])
@@ -122,7 +121,7 @@ struct Access: Sendable {
             switch mode {
             case "AlwaysAllow": chain.authorizers.append(FixedAuthorizer(isAllowing: true))
             case "AlwaysDeny": chain.authorizers.append(FixedAuthorizer(isAllowing: false))
-            case "Node": if let nodes { chain.authorizers.append(NodeAuthorizer(stored, nodes)) }
+            case "Node": if let nodes { chain.authorizers.append(nodes) }
             case "RBAC": if let roles { chain.authorizers.append(roles) }
             case "Webhook":
                 guard let webhook = webhooks.popFirst() else {

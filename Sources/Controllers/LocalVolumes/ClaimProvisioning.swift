@@ -22,6 +22,9 @@ struct ClaimProvisioning: Sendable {
             return Reconciliation()
         }
         guard self.claim.spec.selector == nil else { return self.failed("claim Selector is not supported") }
+        guard self.claim.spec.volumeAttributesClassName ?? "" == "" else {
+            return self.failed("CSI driver does not support VolumeAttributesClass: a directory has nothing to modify")
+        }
         let source = self.claim.spec.dataSource
         switch (source?.apiGroup ?? "", source?.kind) {
         case ("", nil) where self.claim.spec.dataSourceRef == nil: return self.createEmpty()

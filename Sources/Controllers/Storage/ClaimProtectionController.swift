@@ -30,18 +30,8 @@ package struct ClaimProtectionController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
-        let isHeld = claim.metadata.finalizers.contains(Self.finalizer)
-        if claim.metadata.isDeleting, isHeld {
-            let users = world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
-            guard !users.contains(where: { !$0.spec.nodeName.isEmpty }) else { return Reconciliation() }
-            var released = claim
-            released.metadata.finalizers.removeAll { $0 == Self.finalizer }
-            return Reconciliation([.update(released).tolerating(.notFound)])
-        }
-        guard !claim.metadata.isDeleting, !isHeld else { return Reconciliation() }
-        var held = claim
-        held.metadata.finalizers.append(Self.finalizer)
-        return Reconciliation([.update(held).tolerating(.notFound)])
+        let users = world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
+        return .protecting(claim, by: Self.finalizer, isUsed: users.contains { !$0.spec.nodeName.isEmpty })
     }
 
     static func claims(of pod: CoreV1.Pod) -> [String] { pod.spec.volumes.compactMap(pod.claimName(of:)) }

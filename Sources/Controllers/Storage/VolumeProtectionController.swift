@@ -15,16 +15,6 @@ package struct VolumeProtectionController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let volume = world.get(CoreV1.PersistentVolume.self, key) else { return Reconciliation() }
-        let isHeld = volume.metadata.finalizers.contains(Self.finalizer)
-        if volume.metadata.isDeleting, isHeld {
-            guard volume.status.phase != "Bound" else { return Reconciliation() }
-            var released = volume
-            released.metadata.finalizers.removeAll { $0 == Self.finalizer }
-            return Reconciliation([.update(released).tolerating(.notFound)])
-        }
-        guard !volume.metadata.isDeleting, !isHeld else { return Reconciliation() }
-        var held = volume
-        held.metadata.finalizers.append(Self.finalizer)
-        return Reconciliation([.update(held).tolerating(.notFound)])
+        return .protecting(volume, by: Self.finalizer, isUsed: volume.status.phase == "Bound")
     }
 }

@@ -135,8 +135,11 @@ struct ClaimBinding {
         var claim = self.claim
         claim.status.phase = "Bound"
         claim.status.accessModes = volume.spec.accessModes
-        // A volume that has grown is the resizer's to report.
-        if self.claim.status.phase != "Bound" { claim.status.capacity = volume.spec.capacity }
+        // A volume that has grown, or has other attributes, is the resizer's to report.
+        if self.claim.status.phase != "Bound" {
+            claim.status.capacity = volume.spec.capacity
+            claim.status.currentVolumeAttributesClassName = volume.spec.volumeAttributesClassName
+        }
         return claim == self.claim ? Reconciliation() : Reconciliation([.updateStatus(claim)])
     }
 

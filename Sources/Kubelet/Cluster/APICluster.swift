@@ -34,6 +34,10 @@ final class APICluster: PodCluster {
         try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
     }
 
+    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] {
+        try await self.client.list(CertificatesV1alpha1.ClusterTrustBundle.self).items
+    }
+
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
         try await Self.ifFound { try await self.client.get(name: name) }
     }

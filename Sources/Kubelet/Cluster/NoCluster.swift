@@ -4,6 +4,7 @@ internal import KubernetesAPI
 struct NoCluster: PodCluster {
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? { nil }
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }
+    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] { [] }
 
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim? { nil }
     func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws {}

@@ -7,6 +7,8 @@ protocol PodCluster: Sendable {
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap?
     /// Nil when there is none.
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret?
+    /// All ClusterTrustBundles.
+    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle]
     /// Nil when there is none.
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim?
     /// Writes what a claim's status has come to.

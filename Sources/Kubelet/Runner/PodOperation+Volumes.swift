@@ -15,17 +15,19 @@ extension PodOperation {
                 fields: self.fields,
                 references: try await self.references(names, withServices: false)
             )
-            for source in self.pod.spec.volumes.flatMap({ $0.volumeSource.projected?.sources ?? [] }) {
-                guard let projection = source.serviceAccountToken else { continue }
+            let sources = self.pod.spec.volumes.flatMap { $0.volumeSource.projected?.sources ?? [] }
+            for projection in sources.compactMap(\.serviceAccountToken) {
                 builder.tokens[projection.path] = try await self.token(projection)
             }
+            let usesTrustBundles = sources.contains { $0.clusterTrustBundle != nil }
+            if usesTrustBundles { builder.trustBundles = try await self.tools.cluster.trustBundles() }
             var mounter = VolumeMounter(pod: self.pod, paths: self.paths, system: self.context.system)
             mounter.isFirst = self.snapshot.observation.sandboxes.isEmpty
             mounter.persistent = try await self.persistentVolumes()
             let driven = try await self.mountDriven(mounter.persistent)
             mounter.mounted = driven.mapValues(\.path)
             var refreshes = builder.tokens.values.map(\.refreshAt)
-            if driven.values.contains(where: \.isRepublished) {
+            if usesTrustBundles || driven.values.contains(where: \.isRepublished) {
                 refreshes.append(self.context.clock.steady() + Self.republishInterval)
             }
             let (ready, payloads, refreshAt) = (mounter, builder, refreshes.min())
@@ -53,7 +55,7 @@ extension PodOperation {
         return result
     }
 
-    /// The republish interval for the volumes of CSI drivers that require it.
+    /// The republish interval for trust bundles, and for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
 
     /// Has CSI drivers mount what is theirs.

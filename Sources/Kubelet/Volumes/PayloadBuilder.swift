@@ -18,6 +18,7 @@ struct PayloadBuilder {
     let references: ReferencedObjects
     /// By the path of the projection.
     var tokens: [String: Token] = [:]
+    var trustBundles: [CertificatesV1alpha1.ClusterTrustBundle] = []
 
     /// Nil for a volume that is made of something else.
     func payload(of source: CoreV1.VolumeSource) throws(OperationError) -> VolumePayload? {
@@ -62,6 +63,9 @@ struct PayloadBuilder {
         if let downward = projection.downwardAPI { try self.addFields(downward.items, mode, to: &payload) }
         if let projection = projection.serviceAccountToken, let token = self.tokens[projection.path] {
             try Self.add(Array(token.text.utf8), at: projection.path, mode, to: &payload)
+        }
+        if let bundle = projection.clusterTrustBundle {
+            try Self.add(Array(bundle.anchors(among: self.trustBundles).utf8), at: bundle.path, mode, to: &payload)
         }
     }
 

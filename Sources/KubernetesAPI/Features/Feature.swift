@@ -1,5 +1,9 @@
 /// A feature that Kubernetes 1.32 has and leaves switched off, and that can be switched on here.
 package enum Feature: String, CaseIterable, Sendable {
+    /// Sets of trust anchors as objects, and the API `certificates.k8s.io/v1alpha1` (KEP-3257).
+    case clusterTrustBundle = "ClusterTrustBundle"
+    /// ClusterTrustBundles as files of projected volumes.
+    case clusterTrustBundleProjection = "ClusterTrustBundleProjection"
     /// Devices by ResourceClaims, and the API `resource.k8s.io/v1beta1` (KEP-4381).
     case dynamicResourceAllocation = "DynamicResourceAllocation"
     /// HorizontalPodAutoscalers with `minReplicas: 0` (KEP-2021).
@@ -18,7 +22,11 @@ package enum Feature: String, CaseIterable, Sendable {
     case supplementalGroupsPolicy = "SupplementalGroupsPolicy"
     /// Pods whose users are nobody on their node (KEP-127).
     case userNamespacesSupport = "UserNamespacesSupport"
+    /// Settings of volumes that change while they exist, and the API `storage.k8s.io/v1beta1` (KEP-3751).
+    case volumeAttributesClass = "VolumeAttributesClass"
 
     /// Kubernetes 1.32 calls it a beta feature; the others are alpha.
-    var isBeta: Bool { [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport].contains(self) }
+    var isBeta: Bool {
+        [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport, .volumeAttributesClass].contains(self)
+    }
 }

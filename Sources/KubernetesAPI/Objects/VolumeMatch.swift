@@ -39,6 +39,7 @@ package struct VolumeMatch: Sendable {
 
     private func isClassRight(_ volume: CoreV1.PersistentVolume) -> Bool {
         volume.spec.storageClassName == (self.claim.spec.storageClassName ?? "")
+            && volume.spec.volumeAttributesClassName ?? "" == self.claim.spec.volumeAttributesClassName ?? ""
     }
 
     private func isReachable(_ volume: CoreV1.PersistentVolume) -> Bool {

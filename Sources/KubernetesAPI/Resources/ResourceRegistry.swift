@@ -22,8 +22,8 @@ package struct ResourceRegistry: Sendable {
             resource.subresources.removeAll { part in part.feature.map { !gates.has($0) } ?? false }
             return resource
         }
-        let served = Set(resources.map(\.group))
-        let groups = ResourceTable.builtIn.groups.filter { served.contains($0.group) }
+        let served = Set(resources.map(\.apiVersion))
+        let groups = ResourceTable.builtIn.groups.filter { served.contains($0.apiVersion) }
         return ResourceRegistry(resources: resources, groups: groups)
     }
 

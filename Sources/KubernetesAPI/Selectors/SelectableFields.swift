@@ -38,6 +38,7 @@ enum SelectableFields {
         CoreV1.Service.schema: ["spec.clusterIP", "spec.type"],
         BatchV1.Job.schema: [Field("status.successful", path: "status.succeeded")],
         CertificatesV1.CertificateSigningRequest.schema: ["spec.signerName"],
+        CertificatesV1alpha1.ClusterTrustBundle.schema: ["spec.signerName"],
         ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
     ]
 

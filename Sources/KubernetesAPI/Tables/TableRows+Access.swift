@@ -21,6 +21,12 @@ extension TableRows {
                 .string(CellText.orNone(duration)), .string(request.conditionText),
             ]
         }
+        rows.add(CertificatesV1alpha1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
+            bundle,
+            name,
+            _,
+            _ in [name, .string(CellText.orNone(bundle.spec.signerName))]
+        }
         rows.addNameAndCreation(RBACV1.ClusterRole.self)
         rows.addNameAndCreation(RBACV1.Role.self)
     }

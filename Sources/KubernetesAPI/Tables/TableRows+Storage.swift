@@ -53,6 +53,12 @@ extension TableRows {
                 .bool(storage.allowVolumeExpansion ?? false), age,
             ]
         }
+        rows.add(StorageV1beta1.VolumeAttributesClass.self, columns: [.objectName(), "DriverName", "Age"]) {
+            attributes,
+            name,
+            age,
+            _ in [name, .string(attributes.driverName), age]
+        }
     }
 
     /// `RWO,ROX`, each once.

@@ -51,6 +51,11 @@ enum ImmutableFields {
             Field("reclaimPolicy", forbidden: "updates to reclaimPolicy are forbidden."), "volumeBindingMode",
         ],
         StorageV1.VolumeAttachment.schema: ["spec"],
+        StorageV1beta1.VolumeAttributesClass.schema: [
+            Field("driverName", forbidden: "updates to driverName are forbidden."),
+            Field("parameters", forbidden: "updates to parameters are forbidden."),
+        ],
+        CertificatesV1alpha1.ClusterTrustBundle.schema: ["spec.signerName"],
         CertificatesV1.CertificateSigningRequest.schema: ["spec"],
         ResourceV1beta1.ResourceClaim.schema: ["spec"],
         ResourceV1beta1.ResourceClaimTemplate.schema: ["spec"],

@@ -46,6 +46,7 @@ enum ValidationRules {
         RoleRules.register(&table)
         RoleBindingRules.register(&table)
         SigningRequestRules.register(&table)
+        TrustBundleRules.register(&table)
         VolumeClaimRules.register(&table)
         StorageClassRules.register(&table)
         StorageDriverRules.register(&table)

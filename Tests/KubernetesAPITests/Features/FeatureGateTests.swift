@@ -5,8 +5,11 @@ struct FeatureGateTests {
     @Test(arguments: [
         ("", []),
         ("ImageVolume=true, ProcMountType=T", [Feature.imageVolume, .procMountType]),
-        ("AllBeta=true", [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport]),
-        ("ProcMountType=false,AllBeta=true", [.dynamicResourceAllocation, .userNamespacesSupport]),
+        ("AllBeta=true", [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport, .volumeAttributesClass]),
+        (
+            "ProcMountType=false,AllBeta=true",
+            [.dynamicResourceAllocation, .userNamespacesSupport, .volumeAttributesClass]
+        ),
         ("ImageVolume=true,ImageVolume=false", []),
     ])
     func areNamedAsForKubernetes(_ text: String, _ expected: [Feature]) throws {

@@ -11,9 +11,16 @@ struct ComponentAuthorizer: Authorizer {
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let groups = request.user.groups
         if groups.contains(User.mastersGroup) { return .allowed() }
-        if groups.contains(Self.dns), Self.reading.contains(request.verb), Self.named.contains(request.resource) {
-            return .allowed()
+        return groups.contains(Self.dns) && Self.isNeededByDNS(request) ? .allowed() : .noOpinion
+    }
+
+    /// The objects that have names, the ConfigMap with the Corefile, and the events that tell of its faults.
+    private static func isNeededByDNS(_ request: AuthorizationRequest) -> Bool {
+        let (isReading, isInSystem) = (Self.reading.contains(request.verb), request.namespace == "kube-system")
+        switch request.resource {
+        case "configmaps": return isReading && isInSystem && request.name == "coredns"
+        case "events": return isInSystem && ["create", "patch", "update"].contains(request.verb)
+        default: return isReading && Self.named.contains(request.resource)
         }
-        return .noOpinion
     }
 }

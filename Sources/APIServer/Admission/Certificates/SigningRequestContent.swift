@@ -25,7 +25,7 @@ enum SigningRequestContent {
     }
 
     private static func requestFault(_ text: String) -> String? {
-        guard Self.blockTypes(text).first == Self.requestType else {
+        guard PEMBlock.all(in: text).first?.label == Self.requestType else {
             return "PEM block type must be \(Self.requestType)"
         }
         do {
@@ -37,16 +37,12 @@ enum SigningRequestContent {
     }
 
     private static func certificateFault(_ text: String) -> String? {
-        let types = Self.blockTypes(text)
+        let types = PEMBlock.all(in: text).map(\.label)
         guard !types.isEmpty else { return "must contain at least one CERTIFICATE PEM block" }
         if let other = types.first(where: { $0 != Self.certificateType }) {
             return "only CERTIFICATE PEM blocks are allowed, found \(GoQuote.quote(other))"
         }
         guard (try? PeerCertificate(pem: text)) != nil else { return "x509: malformed certificate" }
         return nil
-    }
-
-    private static func blockTypes(_ text: String) -> [String] {
-        text.matches(of: /-----BEGIN ([A-Z0-9 ]+)-----/).map { String($0.1) }
     }
 }

@@ -23,7 +23,12 @@ enum SigningRequestRules {
 
     private static func errors(_ request: CertificatesV1.CertificateSigningRequest) -> [FieldError] {
         let spec = request.spec
-        var errors = Self.usageErrors(spec.usages) + Self.signerErrors(spec.signerName)
+        var errors = Self.usageErrors(spec.usages)
+        if spec.signerName == Self.legacySigner {
+            let detail = "the legacy signerName is not allowed via this API version"
+            errors.append(.invalid("spec.signerName", spec.signerName, detail))
+        }
+        errors += Self.signerErrors(spec.signerName, "spec.signerName")
         if let seconds = spec.expirationSeconds, seconds < Self.expirationSecondsMin {
             let detail = "may not specify a duration less than 600 seconds (10 minutes)"
             errors.append(.invalid("spec.expirationSeconds", .integer(seconds), detail))
@@ -41,11 +46,7 @@ enum SigningRequestRules {
             + repeated.map { .duplicate(path.index($0.offset), .string($0.element)) }
     }
 
-    private static func signerErrors(_ name: String) -> [FieldError] {
-        let path: FieldPath = "spec.signerName"
-        if name == Self.legacySigner {
-            return [.invalid(path, name, "the legacy signerName is not allowed via this API version")]
-        }
+    static func signerErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         guard !name.isEmpty else { return [.required(path)] }
         var errors: [FieldError] = []
         let segments = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)

@@ -103,3 +103,8 @@ enum ServiceAddressRules {
         return errors
     }
 }
+
+extension CoreV1.ServiceSpec {
+    /// The errors in `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`, with which no address is allocated.
+    package var addressErrors: [FieldError] { ServiceAddressRules.errors(self, "spec") }
+}

@@ -1,18 +1,13 @@
 internal import Wire
 
-/// Validation of StorageClasses.
+/// Validation of StorageClasses and VolumeAttributesClasses.
 enum StorageClassRules {
     private static let parametersMax = 512
     private static let parameterBytesMax = 256 << 10
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(StorageV1.StorageClass.self) { storageClass in
-            let path: FieldPath = "provisioner"
-            let provisioner = storageClass.provisioner
-            let errors =
-                provisioner.isEmpty
-                ? [.required(path)] : Check.name(provisioner.lowercased(), at: path, rule: NameRules.qualifiedName)
-            return errors + Self.parameterErrors(storageClass.parameters)
+            Self.driverErrors(storageClass.provisioner, "provisioner") + Self.parameterErrors(storageClass.parameters)
                 + Self.wordErrors(in: storageClass.reclaimPolicy, words: ["Delete", "Retain"], at: "reclaimPolicy")
                 + Self.wordErrors(
                     in: storageClass.volumeBindingMode,
@@ -20,6 +15,15 @@ enum StorageClassRules {
                     at: "volumeBindingMode"
                 ) + Self.errors(storageClass.allowedTopologies, "allowedTopologies")
         }
+        table.always(StorageV1beta1.VolumeAttributesClass.self) { attributes in
+            let errors = Self.driverErrors(attributes.driverName, "driverName")
+            guard attributes.parameters.isEmpty else { return errors + Self.parameterErrors(attributes.parameters) }
+            return errors + [.required("parameters", "must contain at least one key/value pair")]
+        }
+    }
+
+    private static func driverErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
+        Check.name(required: name.lowercased(), path, NameRules.qualifiedName)
     }
 
     private static func wordErrors(in word: String?, words: [String], at path: FieldPath) -> [FieldError] {

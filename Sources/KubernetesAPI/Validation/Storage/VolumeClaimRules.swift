@@ -35,9 +35,28 @@ enum VolumeClaimRules {
                 path.child("storageClassName"),
                 NameRules.dnsSubdomain
             )
-            return errors + Check.oneOf(ifSet: volume.spec.volumeMode, Self.volumeModes, path.child("volumeMode"))
+            errors += Check.oneOf(ifSet: volume.spec.volumeMode, Self.volumeModes, path.child("volumeMode"))
+            return errors + Self.attributesClassErrors(volume.spec)
         }
         table.onUpdate(CoreV1.PersistentVolume.self, Self.volumeUpdateErrors)
+    }
+
+    private static func attributesClassErrors(_ spec: CoreV1.PersistentVolumeSpec) -> [FieldError] {
+        guard let name = spec.volumeAttributesClassName else { return [] }
+        let path: FieldPath = "spec.volumeAttributesClassName"
+        let errors =
+            name.isEmpty
+            ? [.required(path, "an empty string is disallowed")]
+            : Check.name(name, at: path, rule: NameRules.dnsSubdomain)
+        guard spec.persistentVolumeSource.csi == nil else { return errors }
+        return errors + [.required("spec.csi", "has to be specified when using volumeAttributesClassName")]
+    }
+
+    /// A driver can be told other attributes, but not to forget them.
+    private static func attributesClassErrors(_ name: String?, from old: String?) -> [FieldError] {
+        guard let old, name != old, (name ?? "").isEmpty else { return [] }
+        let detail = "update from non-nil value to \(name == nil ? "nil" : "an empty string") is forbidden"
+        return [.forbidden("spec.volumeAttributesClassName", detail)]
     }
 
     @Sendable
@@ -63,6 +82,10 @@ enum VolumeClaimRules {
             errors.append(.invalid("nodeAffinity", BadValue(shown), Check.immutable))
         }
         return errors
+            + Self.attributesClassErrors(
+                volume.spec.volumeAttributesClassName,
+                from: old.spec.volumeAttributesClassName
+            )
     }
 
     static func errors(_ spec: CoreV1.PersistentVolumeClaimSpec, _ path: FieldPath) -> [FieldError] {
@@ -87,7 +110,9 @@ enum VolumeClaimRules {
         if let source = spec.dataSource, let reference, source != reference {
             errors.append(.invalid(path, .raw("\(path.child("dataSource"))"), "must match dataSourceRef"))
         }
+        let attributes = spec.volumeAttributesClassName ?? ""
         return errors
+            + Check.name(unlessEmpty: attributes, path.child("volumeAttributesClassName"), NameRules.dnsSubdomain)
     }
 
     private static func errors(_ source: CoreV1.TypedLocalObjectReference?, _ path: FieldPath) -> [FieldError] {
@@ -128,6 +153,8 @@ enum VolumeClaimRules {
         if old.spec.storageClassName == nil { allowed.storageClassName = claim.spec.storageClassName }
         let storage = claim.spec.resources.requests["storage"]
         if old.status.phase == "Bound", let storage { allowed.resources.requests["storage"] = storage }
+        let attributes = claim.spec.volumeAttributesClassName
+        if old.status.phase == "Bound", attributes != nil { allowed.volumeAttributesClassName = attributes }
         var errors: [FieldError] = []
         if allowed != claim.spec {
             let changes = MessageDifference.paths(between: claim.spec.underlying, and: allowed.underlying, at: "spec")
@@ -143,6 +170,6 @@ enum VolumeClaimRules {
             let detail = "field can not be less than status.capacity"
             errors.append(.forbidden("spec.resources.requests.storage", detail))
         }
-        return errors
+        return errors + Self.attributesClassErrors(attributes, from: old.spec.volumeAttributesClassName)
     }
 }

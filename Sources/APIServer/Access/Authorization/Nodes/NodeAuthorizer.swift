@@ -11,10 +11,10 @@ struct NodeAuthorizer: Authorizer {
     private let pods: NodePods
     private let rules: [RBACV1.PolicyRule]
 
-    init(_ stored: StoredObjects, _ pods: NodePods) {
+    init(stored: StoredObjects, pods: NodePods, features: FeatureGates) {
         self.stored = stored
         self.pods = pods
-        let roles = RoleTable.builtIn.clusterRoles
+        let roles = RoleTable.builtIn(with: features).clusterRoles
         self.rules = roles.first { $0.metadata.name == "system:node" }?.rules ?? []
     }
 

@@ -130,7 +130,7 @@ extension RoleTable {
     /// An RBAC verb, or a set of them.
     enum Verbs: String {
         case create, delete, deletecollection, get, list, patch, update, watch
-        case approve, escalate, impersonate, proxy, sign
+        case approve, attest, escalate, impersonate, proxy, sign
         case read, write, readWrite
         case any = "*"
 

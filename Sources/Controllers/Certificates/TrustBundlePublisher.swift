@@ -1,0 +1,47 @@
+package import Core
+internal import Identity
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Publishes the API server's certificate authority as the one ClusterTrustBundle of its signer (KEP-3257).
+package struct TrustBundlePublisher: Controller {
+    private typealias Bundle = CertificatesV1alpha1.ClusterTrustBundle
+
+    package static let name = "kube-apiserver-serving-clustertrustbundle-publisher"
+    private static let signer = "kubernetes.io/kube-apiserver-serving"
+
+    private let wanted: Bundle
+
+    /// Makes the controller that publishes these certificates.
+    package init(rootCAPEM: String) {
+        self.wanted = Bundle {
+            // Another authority gets another name, so that a watcher never sees one bundle flip between two.
+            $0.metadata.name = Bundle.namePrefix(ofSigner: Self.signer) + HashName.sha256(rootCAPEM).prefix(24)
+            $0.spec.signerName = Self.signer
+            $0.spec.trustBundle = rootCAPEM
+        }
+    }
+
+    package var watches: [Watch<ObjectKey>] {
+        let keys = [ObjectKey(name: Self.signer)]
+        // A cluster without any bundle has namespaces, so that the first one is made.
+        return [
+            Watch(Bundle.resource) { _, _ in keys },
+            Watch(CoreV1.Namespace.resource) { change, _ in change.metadata.name == "kube-system" ? keys : [] },
+        ]
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        let bundles = world.list(Bundle.self).filter { $0.spec.signerName == Self.signer }
+        guard var present = bundles.first(where: { $0.metadata.name == self.wanted.metadata.name }) else {
+            return Reconciliation([.create(self.wanted).tolerating(.alreadyExists)])
+        }
+        guard present.spec == self.wanted.spec else {
+            present.spec = self.wanted.spec
+            return Reconciliation([.update(present)])
+        }
+        let former = bundles.filter { $0.metadata.name != present.metadata.name && !$0.metadata.isDeleting }
+        return Reconciliation(former.map { .delete($0).tolerating(.notFound) })
+    }
+}
