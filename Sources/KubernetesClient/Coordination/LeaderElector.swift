@@ -4,6 +4,9 @@ package import Logging
 
 /// Runs a component in one process of several at a time.
 package struct LeaderElector: Sendable {
+    /// The time by which a server that hangs may delay the end of a process.
+    private static let releaseTimeout = Duration.seconds(1)
+
     private let client: KubernetesClient
     private let key: ObjectKey
     private let identity: String
@@ -36,24 +39,25 @@ package struct LeaderElector: Sendable {
         }
         self.logger.info("became the leader", metadata: [LogKey.name: "\(self.key)"])
         let won = election
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await body() }
-            group.addTask { try await self.keep(won) }
-            defer { group.cancelAll() }
-            try await group.next()
+        do {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { try await body() }
+                group.addTask { try await self.keep(won) }
+                defer { group.cancelAll() }
+                try await group.next()
+            }
+        } catch {
+            if !(error is LeadershipLost) { await self.release(won) }
+            throw error
         }
+        await self.release(won)
     }
 
     private func keep(_ won: LeaderElection) async throws {
         var election = won
-        do {
-            while election.isLeader(now: self.clock.steady()) {
-                try await self.clock.sleep(for: LeaderElection.retryPeriod)
-                election = await self.renewed(election)
-            }
-        } catch {
-            await self.release(election)
-            throw error
+        while election.isLeader(now: self.clock.steady()) {
+            try await self.clock.sleep(for: LeaderElection.retryPeriod)
+            election = await self.renewed(election)
         }
         throw LeadershipLost()
     }
@@ -99,12 +103,22 @@ package struct LeaderElector: Sendable {
         }
     }
 
-    /// Best effort, in a task that is being cancelled: whoever waits for the lease waits 15 s at most.
+    /// Gives the lease up, after the leader's work has ended. If that fails, the next leader waits 15 s at most.
     private func release(_ election: LeaderElection) async {
-        guard let lease = try? await self.read(), let released = election.release(lease, wall: self.clock.now()) else {
-            return
-        }
-        _ = try? await self.client.update(released)
+        // A task of its own, since no request leaves one that is cancelled.
+        await Task {
+            await withTaskGroup(of: Void.self) { group in
+                group.addTask {
+                    guard let lease = try? await self.read(),
+                        let released = election.release(lease, wall: self.clock.now())
+                    else { return }
+                    _ = try? await self.client.update(released)
+                }
+                group.addTask { try? await self.clock.sleep(for: Self.releaseTimeout) }
+                await group.next()
+                group.cancelAll()
+            }
+        }.value
     }
 }
 
