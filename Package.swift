@@ -61,7 +61,8 @@ func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
-    "LocalVolumes",
+    "DNS",
+    "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "Scheduler", "Store", "Transport",
     "Proxy",
@@ -176,8 +177,22 @@ let package = Package(
             "Proxy",
             ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
         ),
-        library("DNS", ["Core", "KubernetesAPI", "DNSMessages", "Linux", "KubernetesClient", nio, nioPosix, logging]),
+        library(
+            "DNS",
+            [
+                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "KubernetesClient", nio, nioPosix,
+                logging,
+            ]
+        ),
+        library("Balancer", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]),
         library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", nio, logging]),
+        library(
+            "Ingress",
+            [
+                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix, crypto, x509,
+                logging,
+            ]
+        ),
         library("LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nio, nioPosix, logging]),
         // Layer 6: faces
         library(
@@ -185,7 +200,8 @@ let package = Package(
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
                 "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "LocalVolumes", "CloudProvider", nio, arguments, logging, subprocess,
+                "Proxy", "DNS", "Ingress", "LocalVolumes", "CloudProvider", "Balancer", nio, arguments, logging,
+                subprocess,
             ]
         ),
         library(
@@ -305,11 +321,16 @@ let package = Package(
                 nioPosix, logging,
             ]
         ),
+        tests("BalancerTests", ["Core", "Wire", "KubernetesAPI", "Balancer"]),
         tests("CloudProviderTests", ["Core", "Wire", "KubernetesAPI", "RPC", "CloudProvider", logging]),
         tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
+        tests(
+            "IngressTests",
+            ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "Ingress", "TestSupport"]
+        ),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", logging]),
-        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "DNS", nio, nioPosix]),
+        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "Proxy", logging]),
+        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "DNS", nio, nioPosix]),
         tests(
             "CommandLineToolTests",
             ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]

@@ -5,7 +5,8 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
     /// The number of leading bits that all addresses of the range share.
     package let prefixLength: Int
 
-    private init?(address: IPAddress, prefixLength: Int) {
+    /// The range around an address; nil for a length that its family does not have.
+    package init?(address: IPAddress, prefixLength: Int) {
         guard (0...address.bytes.count * 8).contains(prefixLength) else { return nil }
         self.address = address
         self.prefixLength = prefixLength
@@ -29,6 +30,12 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
     /// Reads an IPv4 range that has no host bits set.
     package init?(ipv4Network text: String) {
         guard let range = Self(text), range.address.isIPv4, range == range.masked else { return nil }
+        self = range
+    }
+
+    /// Reads a range of either family that has no host bits set and is not IPv4-mapped.
+    package init?(network text: String) {
+        guard let range = Self(text), !range.address.isMapped, range == range.masked else { return nil }
         self = range
     }
 
@@ -61,25 +68,35 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         self.prefixLength <= other.prefixLength && self.contains(other.address)
     }
 
-    // MARK: allocation, of IPv4 only
+    /// Tests for an address in common.
+    package func overlaps(_ other: CIDR) -> Bool { self.contains(other) || other.contains(self) }
+
+    /// The family of its addresses.
+    package var family: IPFamily { self.address.family }
+
+    /// The number of bits that tell its addresses apart.
+    package var hostBits: Int { self.family.bits - self.prefixLength }
+
+    // MARK: allocation
 
     /// The address so many after the network's own; nil beyond the last.
-    package func address(at index: Int) -> IPAddress? { self.subnet(at: index, prefixLength: 32)?.address }
+    package func address(at index: Int) -> IPAddress? {
+        self.subnet(at: index, prefixLength: self.family.bits)?.address
+    }
 
-    /// The inverse of `address(at:)`; nil for an address outside the range.
+    /// The inverse of `address(at:)`; nil for an address outside the range, or too far into it for an `Int`.
     package func index(of address: IPAddress) -> Int? {
-        guard self.contains(address), let number = address.ipv4Number else { return nil }
-        return Int(number & self.hostMask)
+        self.contains(address) ? Int(exactly: address.number & self.hostMask) : nil
     }
 
     /// The subnet so many after the first of those with `prefixLength`; nil beyond the last.
     package func subnet(at index: Int, prefixLength: Int) -> CIDR? {
-        guard let number = self.address.ipv4Number, (self.prefixLength...32).contains(prefixLength), index >= 0,
-            index < 1 << (prefixLength - self.prefixLength)
+        guard (self.prefixLength...self.family.bits).contains(prefixLength), index >= 0,
+            index >> (prefixLength - self.prefixLength) == 0
         else { return nil }
-        let offset = UInt32(index << (32 - prefixLength))
-        return CIDR(address: IPAddress(ipv4Number: number & ~self.hostMask | offset), prefixLength: prefixLength)
+        let number = self.address.number & ~self.hostMask | UInt128(index) << (self.family.bits - prefixLength)
+        return CIDR(address: IPAddress(number: number, family: self.family), prefixLength: prefixLength)
     }
 
-    private var hostMask: UInt32 { UInt32.max >> self.prefixLength }
+    private var hostMask: UInt128 { ~(UInt128.max << self.hostBits) }
 }

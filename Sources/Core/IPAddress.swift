@@ -36,10 +36,18 @@ package struct IPAddress: Hashable, Sendable {
         self.bytes = withUnsafeBytes(of: number.bigEndian) { [UInt8]($0) }
     }
 
-    /// The number of an IPv4 address in host byte order; nil for IPv6.
-    var ipv4Number: UInt32? { self.isIPv4 ? self.bytes.reduce(UInt32(0)) { $0 << 8 | UInt32($1) } : nil }
+    /// The address of a family with a number; bits beyond the family's are dropped.
+    package init(number: UInt128, family: IPFamily) {
+        self.bytes = withUnsafeBytes(of: number.bigEndian) { [UInt8]($0.suffix(family.bits / 8)) }
+    }
 
-    /// The address's family: IPv4 or IPv6.
+    /// The address as a number, by which those of one family are ordered.
+    package var number: UInt128 { self.bytes.reduce(0) { $0 << 8 | UInt128($1) } }
+
+    /// The address's family; an IPv4-mapped one that was kept is of IPv6.
+    package var family: IPFamily { self.isIPv4 ? .ipv4 : .ipv6 }
+
+    /// An address of four bytes.
     package var isIPv4: Bool { self.bytes.count == 4 }
 
     /// An IPv4-mapped IPv6 address (RFC 4291 §2.5.5.2).

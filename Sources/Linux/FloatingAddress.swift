@@ -1,7 +1,7 @@
 package import Core
 internal import Glibc
 
-/// An IPv4 address that moves between the machines of one link.
+/// An IP address that moves between the machines of one link.
 ///
 /// It is added with a lifetime, so that the kernel takes it away from a holder that was killed or stopped.
 package struct FloatingAddress: Sendable {
@@ -16,8 +16,10 @@ package struct FloatingAddress: Sendable {
 
     /// Adds the address, or prolongs its lifetime.
     package func hold(seconds: UInt32) throws(SyscallError) {
+        // A deprecated IPv6 address is answered for, but not chosen as a source (RFC 6724 §5, rule 3).
+        let preferred = self.address.isIPv4 ? seconds : 0
         // IFA_CACHEINFO: the preferred and the valid lifetime, and two times that only the kernel sets.
-        let lifetime = Netlink.attribute(6, bytes: [seconds, seconds, 0, 0].flatMap { Netlink.bytes($0) })
+        let lifetime = Netlink.attribute(6, bytes: [preferred, seconds, 0, 0].flatMap { Netlink.bytes($0) })
         // RTM_NEWADDR with NLM_F_CREATE and NLM_F_REPLACE.
         try Netlink.change(.route, type: 20, flags: 0x500, self.message + lifetime)
     }
@@ -32,28 +34,43 @@ package struct FloatingAddress: Sendable {
         }
     }
 
-    /// Broadcasts a gratuitous ARP request, by which neighbours update their caches (RFC 5227 §2.3).
-    package func announce() throws(SyscallError) {
-        let number = socket(AF_PACKET, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-        guard number >= 0 else { throw SyscallError(call: "socket", object: "ARP", errno: errno) }
-        defer { close(number) }
+    /// Has neighbours update their caches: by a gratuitous ARP request (RFC 5227 §2.3), or by an unsolicited
+    /// neighbour advertisement (RFC 4861 §7.2.6).
+    package func announce(by socket: LinkSocket? = nil) throws(SyscallError) {
+        guard let socket else { return try self.announce(by: LinkSocket(on: self.link)) }
+        if self.address.isIPv4 {
+            try socket.send(self.arpRequest, etherType: 0x0806, to: LinkSocket.broadcast)
+        } else {
+            try socket.send(self.advertisement, etherType: 0x86DD, to: [0x33, 0x33, 0, 0, 0, 1])
+        }
+    }
+
+    private var arpRequest: [UInt8] {
         // Ethernet, IPv4, their address lengths, a request; then sender and target.
         let head: [UInt8] = [0, 1, 8, 0, 6, 4, 0, 1]
-        let packet = [head, self.link.mac, self.address.bytes, [0, 0, 0, 0, 0, 0], self.address.bytes].flatMap(\.self)
-        // `struct sockaddr_ll`: ETH_P_ARP, to the broadcast address.
-        let destination = [
-            Netlink.bytes(UInt16(AF_PACKET)), [8, 6], Netlink.bytes(self.link.index),
-            [0, 0, 0, 6, 255, 255, 255, 255, 255, 255, 0, 0],
-        ].flatMap(\.self)
-        let sent = destination.withUnsafeBytes { raw in
-            let pointer = raw.baseAddress?.assumingMemoryBound(to: sockaddr.self)
-            return sendto(number, packet, packet.count, 0, pointer, socklen_t(raw.count))
-        }
-        guard sent == packet.count else { throw SyscallError(call: "sendto", object: "ARP", errno: errno) }
+        return [head, self.link.mac, self.address.bytes, [0, 0, 0, 0, 0, 0], self.address.bytes].flatMap(\.self)
+    }
+
+    /// An IPv6 packet from the address to all nodes.
+    private var advertisement: [UInt8] {
+        let ends: [UInt8] = self.address.bytes + [0xFF, 2] + [UInt8](repeating: 0, count: 13) + [1]
+        // Type, code, checksum and the flag Override; the target; the option with its link-layer address.
+        let parts: [[UInt8]] = [[136, 0, 0, 0, 0x20, 0, 0, 0], self.address.bytes, [2, 1], self.link.mac]
+        var message = parts.flatMap(\.self)
+        let length = UInt8(clamping: message.count)
+        // RFC 8200 §8.1: the checksum covers addresses, length and protocol as well.
+        let covered: [UInt8] = ends + [0, length, 0, 58] + message
+        var sum = covered.enumerated().reduce(0) { $0 + Int($1.element) << ($1.offset.isMultiple(of: 2) ? 8 : 0) }
+        while sum > 0xFFFF { sum = sum & 0xFFFF + sum >> 16 }
+        message.replaceSubrange(2..<4, with: Netlink.bytes((~UInt16(sum)).bigEndian))
+        return [0x60, 0, 0, 0, 0, length, 58, 255] + ends + message
     }
 
     /// `struct ifaddrmsg` and IFA_LOCAL. As a /32 the address is never the source of the machine's own connections.
     private var message: [UInt8] {
-        [UInt8(AF_INET), 32, 0, 0] + Netlink.bytes(self.link.index) + Netlink.attribute(2, bytes: self.address.bytes)
+        let tail = Netlink.bytes(self.link.index) + Netlink.attribute(2, bytes: self.address.bytes)
+        guard !self.address.isIPv4 else { return [UInt8(AF_INET), 32, 0, 0] + tail }
+        // IFA_FLAGS with IFA_F_NODAD, since the former holder may still answer, and IFA_F_NOPREFIXROUTE.
+        return [UInt8(AF_INET6), 128, 0, 0] + tail + Netlink.attribute(8, 0x202)
     }
 }

@@ -1,7 +1,7 @@
-internal import Core
-internal import Glibc
+package import Core
 
-/// The machine's network links and its addresses of IPv4, as the kernel has them at this moment.
+/// The machine's network links and addresses, as the kernel has them at this moment. The link-local addresses of IPv6,
+/// which every link has, are left out.
 package struct HostLinks: Hashable, Sendable {
     /// One link.
     package struct Link: Hashable, Sendable {
@@ -11,8 +11,10 @@ package struct HostLinks: Hashable, Sendable {
         package var bridge: String?
         /// The maximum transmission unit, in bytes.
         package var mtu = 0
-        /// Its IPv4 addresses.
+        /// Its addresses.
         package var addresses: Set<String> = []
+        /// The same, each with the length of its network's prefix.
+        package var networks: Set<CIDR> = []
         var index: UInt32 = 0
         var mac: [UInt8] = []
     }
@@ -45,14 +47,22 @@ package struct HostLinks: Hashable, Sendable {
             bridges[name] = attributes.first { $0.type == 10 }.map { Netlink.number($0.value.prefix(4)) }
         }
         for (name, number) in bridges { self.links[name]?.bridge = names[number] }
-        // RTM_GETADDR with `struct ifaddrmsg`; IFA_LOCAL.
-        for address in try Netlink.ask(.route, type: 22, [UInt8(AF_INET)] + [UInt8](repeating: 0, count: 7)) {
-            guard let local = NetlinkAttributes(address.dropFirst(8)).first(where: { $0.type == 2 }) else { continue }
-            guard let own = IPAddress(bytes: Array(local.value))?.description else { continue }
-            self.addresses.insert(own)
-            if let name = names[Netlink.number(address.dropFirst(4).prefix(4))] {
-                self.links[name]?.addresses.insert(own)
-            }
+        // RTM_GETADDR with `struct ifaddrmsg`.
+        for message in try Netlink.ask(.route, type: 22, [UInt8](repeating: 0, count: 8)) {
+            guard let network = Self.network(in: message) else { continue }
+            self.addresses.insert(network.address.description)
+            guard let name = names[Netlink.number(message.dropFirst(4).prefix(4))] else { continue }
+            self.links[name]?.addresses.insert(network.address.description)
+            self.links[name]?.networks.insert(network)
         }
+    }
+
+    private static func network(in message: ArraySlice<UInt8>) -> CIDR? {
+        let attributes = NetlinkAttributes(message.dropFirst(8))
+        // IFA_LOCAL; IPv6 has it only beside a peer's IFA_ADDRESS.
+        guard let local = attributes.first(where: { $0.type == 2 }) ?? attributes.first(where: { $0.type == 1 }),
+            let address = IPAddress(bytes: Array(local.value)), address.isIPv4 || address.specialRange != .linkLocal
+        else { return nil }
+        return CIDR(address: address, prefixLength: Int(Netlink.number(message.dropFirst().prefix(1))))
     }
 }

@@ -42,6 +42,103 @@ package enum Netlink {
         _ = try Self.attempt(family, type: type, flags: flags | Self.acknowledgement, body: body)
     }
 
+    /// Hands each payload of a dump to `visit` as it comes, for dumps too long to keep.
+    /// - Returns: false if the objects changed meanwhile, so that some may have been left out or told twice.
+    @discardableResult
+    package static func scan(
+        _ family: Family,
+        type: UInt16,
+        body: [UInt8],
+        visit: (ArraySlice<UInt8>) -> Void
+    ) throws(SyscallError) -> Bool {
+        let socket = try Self.open(family)
+        try Self.transmit(Self.message(type: type, flags: Self.dump, body: body), to: socket)
+        var isConsistent = true
+        while true {
+            var rest = try Self.receive(from: socket)[...]
+            while let (kind, flags, content) = Self.next(&rest) {
+                if flags & Self.wasInterrupted != 0 { isConsistent = false }
+                guard kind != Self.done, kind != Self.error else {
+                    try Self.check(content)
+                    return isConsistent
+                }
+                visit(content)
+            }
+        }
+    }
+
+    /// A socket that stays open between requests: closing one of netfilter waits for an RCU grace period after a
+    /// transaction that deleted something. For one task at a time.
+    package final class Channel {
+        private let socket: Descriptor
+
+        /// Opens the socket.
+        package init(_ family: Family) throws(SyscallError) {
+            self.socket = try Netlink.open(family)
+            // SOL_NETLINK, NETLINK_CAP_ACK: an error does not repeat its request.
+            var one: Int32 = 1
+            setsockopt(self.socket.number, 270, 10, &one, socklen_t(MemoryLayout<Int32>.size))
+        }
+
+        /// Sends whole messages, none of them a dump, in one datagram, as a batch of nfnetlink must be.
+        /// - Returns: the payloads of the answers.
+        /// - Throws: the first error that the kernel answers; `EMSGSIZE` for a datagram beyond `net.core.wmem_max` in a
+        ///   user namespace.
+        @discardableResult
+        package func submit(_ messages: [UInt8]) throws(SyscallError) -> [ArraySlice<UInt8>] {
+            var size = Int32(clamping: messages.count + Netlink.bufferBytes)
+            let length = socklen_t(MemoryLayout<Int32>.size)
+            if setsockopt(self.socket.number, SOL_SOCKET, SO_SNDBUFFORCE, &size, length) != 0 {
+                setsockopt(self.socket.number, SOL_SOCKET, SO_SNDBUF, &size, length)
+            }
+            try Netlink.transmit(messages, to: self.socket)
+            // The kernel has done the work when `send` returns. All answers are read: none is left for the next.
+            var answers: [ArraySlice<UInt8>] = []
+            var failure: SyscallError?
+            while true {
+                var rest: ArraySlice<UInt8>
+                do throws(SyscallError) {
+                    rest = try Netlink.receive(from: self.socket, flags: Int32(MSG_DONTWAIT))[...]
+                } catch {
+                    if error.wouldBlock { break }
+                    // More errors than the socket holds.
+                    guard error.errno == ENOBUFS else { throw error }
+                    failure = failure ?? error
+                    continue
+                }
+                while let (kind, _, content) = Netlink.next(&rest) {
+                    do throws(SyscallError) {
+                        if kind == Netlink.error { try Netlink.check(content) } else { answers.append(content) }
+                    } catch {
+                        failure = failure ?? error
+                    }
+                }
+            }
+            if let failure { throw failure }
+            return answers
+        }
+    }
+
+    /// A request with its header.
+    package static func message(type: UInt16, flags: UInt16 = 0, body: [UInt8]) -> [UInt8] {
+        let header =
+            Self.bytes(UInt32(Self.headerBytes + body.count)) + Self.bytes(type)
+            + Self.bytes(Self.request | flags) + [UInt8](repeating: 0, count: 8)
+        return header + body
+    }
+
+    private static func transmit(_ message: [UInt8], to socket: Descriptor) throws(SyscallError) {
+        guard send(socket.number, message, message.count, 0) == message.count else {
+            throw SyscallError(call: "send", object: "netlink", errno: errno)
+        }
+    }
+
+    /// Throws the error that a final message begins with, unless it is zero.
+    private static func check(_ content: ArraySlice<UInt8>) throws(SyscallError) {
+        let number = Int32(bitPattern: Self.number(content.prefix(4)))
+        if number < 0 { throw SyscallError(call: "recv", object: "netlink", errno: 0 &- number) }
+    }
+
     /// Nil when the objects changed meanwhile. Each has a socket of its own, so that no answer is taken for another's.
     private static func attempt(
         _ family: Family,
@@ -50,13 +147,7 @@ package enum Netlink {
         body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>]? {
         let socket = try Self.open(family)
-        let header =
-            Self.bytes(UInt32(Self.headerBytes + body.count)) + Self.bytes(type)
-            + Self.bytes(Self.request | flags) + [UInt8](repeating: 0, count: 8)
-        let message = header + body
-        guard send(socket.number, message, message.count, 0) == message.count else {
-            throw SyscallError(call: "send", object: "netlink", errno: errno)
-        }
+        try Self.transmit(Self.message(type: type, flags: flags, body: body), to: socket)
         var answers: [ArraySlice<UInt8>] = []
         while true {
             var rest = try Self.receive(from: socket)[...]
@@ -64,9 +155,8 @@ package enum Netlink {
                 if flags & Self.wasInterrupted != 0 { return nil }
                 if kind == Self.done { return answers }
                 if kind == Self.error {
-                    let number = Int32(bitPattern: Self.number(content.prefix(4)))
-                    if number == 0 { return answers }
-                    throw SyscallError(call: "recv", object: "netlink", errno: -number)
+                    try Self.check(content)
+                    return answers
                 }
                 answers.append(content)
             }
@@ -83,11 +173,16 @@ package enum Netlink {
         return Descriptor(takingOwnership: number)
     }
 
-    private static func receive(from socket: Descriptor) throws(SyscallError) -> [UInt8] {
-        var buffer = [UInt8](repeating: 0, count: Self.bufferBytes)
-        let count = recv(socket.number, &buffer, buffer.count, 0)
-        guard count >= 0 else { throw SyscallError(call: "recv", object: "netlink", errno: errno) }
-        return Array(buffer.prefix(count))
+    private static func receive(from socket: Descriptor, flags: Int32 = 0) throws(SyscallError) -> [UInt8] {
+        var failure: Int32 = 0
+        let bytes = [UInt8](unsafeUninitializedCapacity: Self.bufferBytes) { buffer, count in
+            let received = recv(socket.number, buffer.baseAddress, buffer.count, flags)
+            if received < 0 { failure = errno }
+            count = max(received, 0)
+        }
+        guard failure == 0 else { throw SyscallError(call: "recv", object: "netlink", errno: failure) }
+        // A copy of the exact size, since answers keep their buffer.
+        return bytes.withUnsafeBufferPointer { Array($0) }
     }
 
     /// Takes a message off the front; nil when there is none.
@@ -115,7 +210,8 @@ package enum Netlink {
         Self.attribute(type, bytes: Self.bytes(number))
     }
 
-    static func attribute(_ type: UInt16, bytes value: [UInt8]) -> [UInt8] {
+    /// An attribute that holds bytes, such as nested attributes.
+    package static func attribute(_ type: UInt16, bytes value: [UInt8]) -> [UInt8] {
         let bytes = Self.bytes(UInt16(4 + value.count)) + Self.bytes(type) + value
         return bytes + [UInt8](repeating: 0, count: -bytes.count & 3)
     }
@@ -125,7 +221,8 @@ package enum Netlink {
         bytes.reversed().reduce(0) { $0 << 8 | UInt32($1) }
     }
 
-    static func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
+    /// The bytes of a number in the machine's own order.
+    package static func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
         withUnsafeBytes(of: number) { Array($0) }
     }
 }

@@ -2,7 +2,7 @@ internal import CLinux
 internal import Glibc
 
 extension ProcessHandle {
-    /// A duplicate of the socket with which a process listens at an IPv4 TCP port; nil if it has none. For as long as
+    /// A duplicate of the socket with which a process listens at a TCP port; nil if it has none. For as long as
     /// the duplicate is open, connections are queued instead of refused, also after that process has ended.
     package static func listener(ofPID pid: Int32, port: Int) throws(SyscallError) -> Descriptor? {
         guard let process = try ProcessHandle(pid: pid) else { return nil }
@@ -24,11 +24,6 @@ extension ProcessHandle {
         guard getsockopt(socket.number, SOL_SOCKET, SO_ACCEPTCONN, &isListening, &size) == 0, isListening != 0 else {
             return nil
         }
-        var address = sockaddr_in()
-        size = socklen_t(MemoryLayout<sockaddr_in>.size)
-        let result = withUnsafeMutablePointer(to: &address) { pointer in
-            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { getsockname(socket.number, $0, &size) }
-        }
-        return result == 0 && address.sin_family == AF_INET ? Int(UInt16(bigEndian: address.sin_port)) : nil
+        return socket.localEndpoint?.port
     }
 }

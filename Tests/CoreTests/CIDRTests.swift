@@ -44,7 +44,7 @@ struct CIDRTests {
     private static let addresses: [(String, Int, String?)] = [
         ("10.96.0.0/12", 1, "10.96.0.1"), ("10.96.0.0/12", 10, "10.96.0.10"), ("10.96.7.7/12", 256, "10.96.1.0"),
         ("0.0.0.0/0", 0xFFFF_FFFF, "255.255.255.255"), ("10.0.0.0/32", 1, nil), ("10.0.0.0/8", -1, nil),
-        ("::/64", 1, nil),
+        ("fd00::/108", 10, "fd00::a"), ("fd00::/108", 1 << 20, nil), ("::/0", .max, "::7fff:ffff:ffff:ffff"),
     ]
 
     @Test(arguments: Self.addresses) func addressesAreNumbered(text: String, index: Int, address: String?) throws {
@@ -58,5 +58,9 @@ struct CIDRTests {
         #expect(pods.subnet(at: 2, prefixLength: 24)?.description == "10.244.2.0/24")
         #expect(pods.subnet(at: 256, prefixLength: 24) == nil)
         #expect(pods.subnet(at: 0, prefixLength: 15) == nil)
+        let wide = try #require(CIDR(network: "fd00:1::/56"))
+        #expect(wide.subnet(at: 255, prefixLength: 64)?.description == "fd00:1:0:ff::/64")
+        #expect(wide.subnet(at: 256, prefixLength: 64) == nil)
+        #expect(IPAddress("fd00:1:0:ff::1").flatMap(wide.index(of:)) == nil)
     }
 }

@@ -3,6 +3,7 @@
  * that runs between clone and exec). Every function returns a value >= 0, or -errno. Every descriptor is close-on-exec. */
 #include "martlet_checksum.h"
 #include "martlet_confinement.h"
+#include "martlet_datagrams.h"
 #include "martlet_files.h"
 #include "martlet_mapping.h"
 #include "martlet_memory.h"

@@ -105,7 +105,7 @@ final class HTTPServerCore: Sendable {
             return
         }
         let remote = channel.remoteAddress
-        let peer = PeerIdentity(remoteAddress: remote?.ipAddress, remotePort: remote?.port)
+        let peer = PeerIdentity(remoteAddress: remote?.peerAddress, remotePort: remote?.port)
         let context = ServerConnectionContext(
             dispatcher: self.dispatcher,
             connections: self.connections,

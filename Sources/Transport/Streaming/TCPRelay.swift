@@ -50,7 +50,9 @@ package final class TCPRelay: Sendable {
                 .childChannelOption(.autoRead, value: false)
                 .childChannelOption(.allowRemoteHalfClosure, value: true)
                 .childChannelOption(.socketOption(.so_keepalive), value: 1)
-                .childChannelInitializer { self.connect($0, to: self.targets($0.remoteAddress?.ipAddress ?? "")[...]) }
+                .childChannelInitializer { channel in
+                    self.connect(channel, to: self.targets(channel.remoteAddress?.peerAddress ?? "")[...])
+                }
                 .bind(host: host, port: port).get()
         } catch {
             throw TransportError.listening(at: .tcp(host: host, port: port), error)

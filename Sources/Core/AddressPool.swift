@@ -1,0 +1,68 @@
+/// A pool of IP addresses of both families, as a sequence in the order in which its ranges were written.
+///
+/// Ranges are kept as their ends, so that an IPv6 network costs no more than one address.
+package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
+    private struct Span: Hashable {
+        let first: IPAddress
+        let last: IPAddress
+    }
+
+    private var spans: [Span] = []
+
+    /// Reads addresses, CIDRs (all their addresses) and ranges (`192.0.2.10-192.0.2.20`); nil unless all are unicast.
+    package init?(_ entries: [String]) {
+        for entry in entries {
+            guard let span = Self.span(entry), span.first.isIPv4 == span.last.isIPv4,
+                !span.last.bytes.lexicographicallyPrecedes(span.first.bytes),
+                span.first.isGlobalUnicast, span.last.isGlobalUnicast
+            else { return nil }
+            self.spans.append(span)
+        }
+    }
+
+    private static func span(_ text: String) -> Span? {
+        if let range = CIDR(addressOrRange: text)?.masked {
+            let last = range.address.bytes.enumerated().map { index, byte in
+                byte | UInt8.max >> max(0, range.prefixLength - index * 8)
+            }
+            return IPAddress(bytes: last).map { Span(first: range.address, last: $0) }
+        }
+        let ends = text.split(separator: "-", omittingEmptySubsequences: false).map { IPAddress(String($0)) }
+        guard ends.count == 2, let first = ends[0], let last = ends[1] else { return nil }
+        return Span(first: first, last: last)
+    }
+
+    /// The ranges, separated by commas.
+    package var description: String {
+        self.spans.map { $0.first == $0.last ? "\($0.first)" : "\($0.first)-\($0.last)" }.joined(separator: ",")
+    }
+
+    /// Tests an address.
+    package func contains(_ address: IPAddress) -> Bool {
+        self.spans.contains { span in
+            span.first.isIPv4 == address.isIPv4 && !address.bytes.lexicographicallyPrecedes(span.first.bytes)
+                && !span.last.bytes.lexicographicallyPrecedes(address.bytes)
+        }
+    }
+
+    /// Tests for an address in common with a network.
+    package func overlaps(_ network: CIDR) -> Bool {
+        self.contains(network.masked.address) || self.spans.contains { network.contains($0.first) }
+    }
+
+    /// The addresses of one family, made as they are asked for.
+    package func addresses(isIPv4: Bool) -> some Sequence<IPAddress> {
+        self.spans.filter { $0.first.isIPv4 == isIPv4 }.lazy.flatMap { span in
+            sequence(first: span.first) { $0 == span.last ? nil : Self.successor(of: $0) }
+        }
+    }
+
+    private static func successor(of address: IPAddress) -> IPAddress? {
+        var bytes = address.bytes
+        for index in bytes.indices.reversed() {
+            bytes[index] &+= 1
+            if bytes[index] != 0 { break }
+        }
+        return IPAddress(bytes: bytes)
+    }
+}
