@@ -15,10 +15,8 @@ package struct ControllerManager: Sendable {
         package var accountConnections: HTTPAPITransport?
         /// The certificate authority that pods are to verify the API server by, as PEM text.
         package var rootCAPEM: String
-        /// The network of all pods' addresses; nil where nodes get theirs from somebody else.
-        package var clusterCIDR: String? = "10.244.0.0/16"
-        /// The mask of each node's part of it.
-        package var nodeCIDRMaskSize = 24
+        /// The networks of all pods' addresses, one per IP family; none where nodes get theirs from somebody else.
+        package var clusterCIDRs = [CIDR("10.244.0.0/16")].compactMap(\.self)
         /// The node heartbeat grace periods and eviction rates.
         package var nodeLifecycle = NodeLifecycleOptions()
         /// Pods that have ended and may stay; 0: all.
@@ -133,12 +131,13 @@ package struct ControllerManager: Sendable {
         if let authority = self.configuration.signingAuthority {
             controllers.append(CertificateSigningController(authority: authority))
         }
-        if let cidr = self.configuration.clusterCIDR {
-            guard let pool = CIDRPool(cidr: cidr, partBits: self.configuration.nodeCIDRMaskSize) else {
-                throw ClientError(.invalidConfiguration, "cluster CIDR \"\(cidr)\" cannot be split into pod CIDRs")
+        let pools = try self.configuration.clusterCIDRs.map { range in
+            guard let pool = CIDRPool(range: range, partBits: range.nodeMaskSize) else {
+                throw ClientError(.invalidConfiguration, "cluster CIDR \"\(range)\" cannot be split into pod CIDRs")
             }
-            controllers.append(NodeIPAMController(pool: pool))
+            return pool
         }
+        if !pools.isEmpty { controllers.append(NodeIPAMController(pools: pools)) }
         return controllers + self.configuration.additionalControllers
     }
 

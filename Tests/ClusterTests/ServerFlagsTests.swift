@@ -1,5 +1,6 @@
 import APIServer
 import ArgumentParser
+import Core
 import Foundation
 import Testing
 
@@ -80,11 +81,10 @@ struct ServerFlagsTests {
 
     /// Also a machine whose only address is one that it gave itself for want of another (RFC 3927).
     @Test func nodesAreWhereOthersReachThem() throws {
-        for address in ["127.0.0.1", "127.9.9.9", "169.254.3.4", "0.0.0.0", "224.0.0.1"] {
-            #expect(!NodeAddress.isReachable(address))
+        for address in ["127.0.0.1", "127.9.9.9", "169.254.3.4", "0.0.0.0", "224.0.0.1", "::1", "fe80::1"] {
             #expect(throws: BootstrapError.self) { try ClusterFlags.parse(["--node-ip", address]).options() }
         }
         #expect(try ClusterFlags.parse(["--node-ip", "192.0.2.1"]).options().nodeAddress == "192.0.2.1")
-        #expect(NodeAddress.isReachable(try ClusterFlags.parse([]).options().nodeAddress))
+        #expect(IPAddress(try ClusterFlags.parse([]).options().nodeAddress)?.isGlobalUnicast == true)
     }
 }

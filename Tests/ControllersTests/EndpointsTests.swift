@@ -68,6 +68,26 @@ struct EndpointsTests {
         #expect(slices[0].ports.map(\.port) == [8080])
     }
 
+    @Test func eachFamilyOfAServiceHasItsSlices() throws {
+        var simulation = self.simulation()
+        var (service, pod) = (self.service, self.pod("a"))
+        service.spec.ipFamilies = ["IPv6", "IPv4"]
+        pod.status.podIPs = ["10.244.0.2", "fd00::2"].map { address in CoreV1.PodIP { $0.ip = address } }
+        simulation.create(service)
+        simulation.create(pod)
+        simulation.settle()
+        func slices() -> [String] {
+            let slices = simulation.world.list(DiscoveryV1.EndpointSlice.self)
+            return slices.map { "\($0.addressType) \($0.endpoints.flatMap(\.addresses).joined())" }.sorted()
+        }
+        #expect(slices() == ["IPv4 10.244.0.2", "IPv6 fd00::2"])
+        let endpoints = try #require(simulation.world.get(CoreV1.Endpoints.self, self.key))
+        #expect(endpoints.subsets.flatMap { $0.addresses + $0.notReadyAddresses }.map(\.ip) == ["fd00::2"])
+        simulation.change(CoreV1.Service.self, self.key) { $0.spec.ipFamilies = ["IPv6"] }
+        simulation.settle()
+        #expect(slices() == ["IPv6 fd00::2"])
+    }
+
     @Test func readinessMovesAddresses() throws {
         var simulation = self.simulation()
         simulation.create(self.service)

@@ -21,7 +21,7 @@ struct NodeScratch {
         let network = try NetworkTemplate.bridge(
             name: self.bridge,
             bridge: self.bridge,
-            podCIDR: range,
+            podCIDRs: [range],
             dataDirectory: self.path + "/ipam"
         )
         try Files.write(network, to: self.networks + "/10-test.conflist")

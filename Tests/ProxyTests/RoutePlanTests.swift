@@ -20,12 +20,49 @@ struct RoutePlanTests {
         node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
         let configuration = PodRouter.Configuration(
             backend: backend,
-            nodeAddress: try #require(IPAddress("192.0.2.1")),
-            podRange: try #require(CIDR("10.244.0.0/16")),
-            nodePodRange: try #require(CIDR("10.244.0.0/24")),
+            nodeAddresses: [try #require(IPAddress("192.0.2.1"))],
+            podRanges: [try #require(CIDR("10.244.0.0/16"))],
+            nodePodRanges: [try #require(CIDR("10.244.0.0/24"))],
             tunnel: "vx"
         )
         return RoutePlan(nodes: [node], connected: [try #require(CIDR("192.0.2.0/24"))], configuration: configuration)
+    }
+
+    /// The plan of a node at 2001:db8::1/64 and 192.0.2.1/24, for one other node.
+    private func dualStackPlan(_ backend: PodRouter.Backend, at addresses: [String]) -> RoutePlan {
+        var node = CoreV1.Node()
+        node.metadata.annotations[PodRouter.publicKeyAnnotation] = Base64.encode([UInt8](repeating: 1, count: 32))
+        node.spec.podCIDRs = ["fd00:1:0:2::/64", "10.244.2.0/24"]
+        node.status.addresses = addresses.map { ip in CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", ip) }
+        }
+        let configuration = PodRouter.Configuration(
+            backend: backend,
+            nodeAddresses: ["2001:db8::1", "192.0.2.1"].compactMap { IPAddress($0) },
+            podRanges: ["fd00:1::/56", "10.244.0.0/16"].compactMap { CIDR($0) },
+            nodePodRanges: ["fd00:1::/64", "10.244.0.0/24"].compactMap { CIDR($0) },
+            tunnel: "vx"
+        )
+        let connected = ["2001:db8::/64", "192.0.2.0/24"].compactMap { CIDR($0) }
+        return RoutePlan(nodes: [node], connected: connected, configuration: configuration)
+    }
+
+    @Test func aFamilyWithoutACommonLinkGoesThroughTheTunnel() {
+        let plan = self.dualStackPlan(.auto, at: ["2001:db8::2"])
+        #expect(
+            plan.ipCommands(from: RoutePlan(), tunnel: "vx") == [
+                "neighbour replace 10.244.2.0 lladdr a:4d:0:0:0:2 dev vx nud permanent",
+                "route replace 10.244.2.0/24 via 10.244.2.0 dev vx onlink proto 77",
+                "route replace fd00:1:0:2::/64 via 2001:db8::2 proto 77",
+            ]
+        )
+        #expect(plan.forwarding.values.map(\.description) == ["2001:db8::2"])
+        #expect(self.dualStackPlan(.auto, at: ["2001:db8::2", "192.0.2.2"]).forwarding.isEmpty)
+        #expect(self.dualStackPlan(.routes, at: ["2001:db8:1::2"]).unreachable.count == 1)
+    }
+
+    @Test func aWireGuardPeerHasBothRanges() {
+        let text = self.dualStackPlan(.wireguard, at: ["2001:db8::2"]).wireGuardConfiguration(privateKey: "k")
+        #expect(text.hasSuffix("Endpoint=[2001:db8::2]:51820\nAllowedIPs=fd00:1:0:2::/64,10.244.2.0/24\n"))
     }
 
     @Test func theBackendDecidesBetweenRoutesAndVXLAN() throws {

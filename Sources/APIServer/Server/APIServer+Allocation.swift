@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Store
 
@@ -7,25 +8,30 @@ extension APIServer {
         _ configuration: Configuration,
         _ store: any KeyValueStore
     ) throws -> ServiceAllocation {
-        guard let addresses = ClusterIPRange(configuration.serviceCIDR) else {
-            throw StatusError.internalError("\(configuration.serviceCIDR) is not an IPv4 CIDR")
+        let ranges = configuration.serviceCIDRs.compactMap(ClusterIPRange.init)
+        guard !ranges.isEmpty, Set(ranges.map(\.family)).count == configuration.serviceCIDRs.count else {
+            let text = configuration.serviceCIDRs.joined(separator: ",")
+            throw StatusError.internalError("\(text) is not one CIDR per IP family, each of 2 to 20 host bits")
         }
         let random: @Sendable () -> UInt64 = {
             var generator = SystemRandomNumberGenerator()
             return generator.next()
         }
         let ports = configuration.serviceNodePorts
-        return ServiceAllocation(
-            addresses: addresses,
-            ports: ports,
-            addressAllocator: NumberAllocator(
+        let pools = zip(ranges, ["serviceips", "secondaryserviceips"]).map { range, name in
+            let allocator = NumberAllocator(
                 store: store,
-                key: "/registry/ranges/serviceips",
-                range: addresses.text,
-                count: addresses.usableCount,
-                reserved: min(max(16, addresses.usableCount / 16), 256),
+                key: "/registry/ranges/\(name)",
+                range: range.text,
+                count: range.usableCount,
+                reserved: min(max(16, range.usableCount / 16), 256),
                 random: random
-            ),
+            )
+            return ServiceAllocation.Pool(range: range, allocator: allocator)
+        }
+        return ServiceAllocation(
+            pools: pools,
+            ports: ports,
             portAllocator: NumberAllocator(
                 store: store,
                 key: "/registry/ranges/servicenodeports",

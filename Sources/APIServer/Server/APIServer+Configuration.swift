@@ -55,8 +55,8 @@ extension APIServer {
         package var serviceAccountIssuers = ["https://kubernetes.default.svc.cluster.local"]
         /// The advertised JWKS URI for verifying service account tokens; nil: at the issuer.
         package var serviceAccountKeysURL: String?
-        /// The addresses that services get, as a CIDR.
-        package var serviceCIDR = "10.96.0.0/12"
+        /// The addresses that services get, as one CIDR per IP family; the first is the default family's.
+        package var serviceCIDRs = ["10.96.0.0/12"]
         /// The numbers that ports of services get on every node.
         package var serviceNodePorts = 30_000...32_767
         /// The address under which the server itself is announced as the service `kubernetes`; nil: not announced.

@@ -325,7 +325,7 @@ package final class APIServer: Sendable {
             announcement: self.announcedAddress.map { address in
                 ServerAnnouncement(
                     service: self.service,
-                    clusterIP: self.allocation.addresses.address(at: 0),
+                    clusterIP: self.allocation.pools[0].range.address(at: 0),
                     address: address,
                     port: port,
                     leases: self.configuration.sharesStore
@@ -342,9 +342,9 @@ extension APIServer {
     /// The advertised address, where other machines can reach it: Endpoints hold no other.
     private var announcedAddress: String? {
         guard let address = self.configuration.advertiseAddress else { return nil }
-        guard IPAddress(address)?.isGlobalUnicast == true else {
+        guard let ip = IPAddress(address), ip.isGlobalUnicast, ip.family == self.allocation.pools[0].range.family else {
             self.logger.error(
-                "kubernetes Service has no endpoints: --advertise-address is unreachable from pods",
+                "kubernetes Service has no endpoints: --advertise-address is unreachable or of another IP family",
                 metadata: ["address": "\(address)"]
             )
             return nil

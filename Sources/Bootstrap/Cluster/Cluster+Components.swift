@@ -77,7 +77,7 @@ extension Cluster {
             self.identity.clientConfiguration(.controllerManager).anonymous,
             logger: logger
         )
-        configuration.clusterCIDR = self.options.podRange.description
+        configuration.clusterCIDRs = self.options.podRanges
         configuration.features = self.options.features
         configuration.signingAuthority = self.identity.authority
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
@@ -85,7 +85,7 @@ extension Cluster {
             let server = ClusterCertificate.apiServer.profile(self.options)
             let approver = KubeletServingApprover(
                 reservedNames: Set(server.dnsNames + server.ipAddresses),
-                reservedRanges: [self.options.podRange, self.options.serviceRange]
+                reservedRanges: self.options.podRanges + self.options.serviceRanges
             )
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }

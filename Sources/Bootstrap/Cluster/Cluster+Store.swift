@@ -113,7 +113,7 @@ extension Cluster {
             tls: self.storeServerTLS
         )
         configuration.name = self.options.nodeName
-        configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0):\(self.options.storePort)" }
+        configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0.asURLHost):\(self.options.storePort)" }
         let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))
         try await server.bind()
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)

@@ -7,7 +7,7 @@ internal import Store
 internal import Wire
 
 extension Cluster {
-    /// Brings back objects and links that were deleted or changed by hand, until the task is cancelled. The API server
+    /// Brings back objects that were deleted or changed by hand, until the task is cancelled. The API server
     /// looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
     /// `CertificateRenewal` after keys and the kubeconfig.
     func keepRestored() async throws {
@@ -26,7 +26,6 @@ extension Cluster {
 
     /// Brings back what is missing or changed by now. What cannot be brought back keeps nothing else from it.
     func restore(caches: DefaultObjects.Caches? = nil) async {
-        await Self.attempt(self.logger) { try await PodBridge(options: self.options).ensure() }
         guard self.isStoreLeader else { return }
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
@@ -118,7 +117,9 @@ extension Cluster {
 extension CoreV1.Node {
     /// False for another machine that has taken the name of the member's.
     fileprivate func runs(_ member: Etcd.Member) -> Bool {
-        self.status.addresses.contains { own in member.peerURLs.contains { $0.hasPrefix("https://\(own.address):") } }
+        self.status.addresses.contains { own in
+            member.peerURLs.contains { $0.hasPrefix("https://\(own.address.asURLHost):") }
+        }
     }
 }
 

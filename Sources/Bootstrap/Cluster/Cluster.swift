@@ -29,7 +29,7 @@ struct Cluster: Sendable {
         self.layout = ClusterLayout(options)
         self.console = console
         self.logger = logger
-        try KernelSettingsRecord(path: self.layout.kernelSettings).note()
+        try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: options.hasIPv6)
         try SharedKeys.finishWriting(in: self.layout.pki)
         let now = self.clock.now()
         self.identity = try await console.step("certificates") {
@@ -118,7 +118,7 @@ struct Cluster: Sendable {
                 clientCertificates: .unverified
             )
         )
-        configuration.addresses = [.tcp(host: "0.0.0.0", port: self.options.securePort)]
+        configuration.addresses = [.tcp(host: self.options.anyAddress, port: self.options.securePort)]
         configuration.encryptionProviderConfig = self.layout.encryption
         configuration.serviceAccountKey = self.identity.serviceAccountKey
         configuration.takesBootstrapTokens = true
@@ -126,7 +126,7 @@ struct Cluster: Sendable {
         configuration.features = self.options.features
         configuration.audit = self.options.audit
         self.options.admission.apply(to: &configuration)
-        configuration.serviceCIDR = self.options.serviceRange.description
+        configuration.serviceCIDRs = self.options.serviceRanges.map(\.description)
         configuration.advertiseAddress = self.options.nodeAddress
         configuration.clock = self.clock
         configuration.runsControlLoops = true

@@ -18,8 +18,10 @@ package struct ClusterOptions: Hashable, Sendable {
     package var registryConfigPath = "/etc/martlet/certs.d"
     /// The node's name; by default the machine's.
     package var nodeName: String
-    /// The node's address.
+    /// The node's address of the cluster's primary IP family.
     package var nodeAddress: String
+    /// Its address of the other family of a dual-stack cluster, if it has one.
+    var secondNodeAddress: IPAddress?
     /// The API server's port.
     package var securePort = 6443
     /// The port where the store speaks etcd's protocol.
@@ -30,10 +32,14 @@ package struct ClusterOptions: Hashable, Sendable {
     package var kubeletPort = 10250
     /// The port where the cluster's DNS server listens; pods reach it through its service.
     package var dnsPort = 10053
-    /// The addresses of pods.
+    /// The addresses of pods, of the primary IP family.
     package var podRange: CIDR
-    /// The addresses of services.
+    /// The addresses of services, of the primary IP family.
     package var serviceRange: CIDR
+    /// The addresses of pods of the other family, in a dual-stack cluster.
+    var secondPodRange: CIDR?
+    /// The addresses of services of the other family, in a dual-stack cluster.
+    var secondServiceRange: CIDR?
     /// The cluster's domain.
     package var domain = "cluster.local"
     /// True if the runtime's default seccomp profile applies to containers that specify none.
@@ -67,12 +73,14 @@ package struct ClusterOptions: Hashable, Sendable {
     var isWorker = false
     /// True if `nodeAddress` was given, and not detected.
     var isNodeAddressFixed = false
+    /// True if `secondNodeAddress` was given. Else it is never saved: a prefix of IPv6 may be another every day.
+    var isSecondNodeAddressFixed = false
     /// True if a cloud controller manager initializes the node.
     var hasCloudProvider = false
     /// The pod network between nodes.
     var networkBackend = PodRouter.Backend.auto
-    /// The node's pod CIDR, once the control plane has assigned it.
-    var assignedPodRange: CIDR?
+    /// The node's pod CIDRs, once the control plane has assigned them.
+    var assignedPodRanges: [CIDR] = []
     /// The address that the control plane with the store's leader holds, for clients outside the cluster.
     var virtualIP: IPAddress?
     /// Further DNS names and IP addresses in the API server's certificate.
@@ -100,11 +108,8 @@ package struct ClusterOptions: Hashable, Sendable {
         self.serviceRange = serviceRange
     }
 
-    /// The node's part of the pods' addresses; the only node of a cluster has the first /24.
-    package var nodePodRange: CIDR {
-        self.assignedPodRange ?? self.podRange.subnet(at: 0, prefixLength: max(24, self.podRange.prefixLength))
-            ?? self.podRange
-    }
+    /// The node's part of the pods' addresses of the primary IP family.
+    package var nodePodRange: CIDR { self.nodePodRanges[0] }
 
     /// The node's own address among those of its pods: the first of them.
     package var podGateway: String {
@@ -152,26 +157,30 @@ package struct ClusterOptions: Hashable, Sendable {
     var ownEndpoint: ControlPlaneEndpoint { ControlPlaneEndpoint(host: self.nodeAddress, port: self.securePort) }
 
     /// The URL of this machine's store for the other control planes' commands.
-    var storeClientURL: String { "https://\(self.nodeAddress):\(self.storePort)" }
+    var storeClientURL: String { "https://\(self.nodeAddress.asURLHost):\(self.storePort)" }
 
     /// The URL of this machine's store for the other members.
-    var storePeerURL: String { "https://\(self.nodeAddress):\(self.storePeerPort)" }
+    var storePeerURL: String { "https://\(self.nodeAddress.asURLHost):\(self.storePeerPort)" }
 
     /// True if the pod network is left to a CNI provider.
     var hasExternalNetwork: Bool { self.endpoint != nil && self.networkBackend == .external }
 
     /// The cluster's address ranges, each with its flag.
     var ranges: [(flag: String, range: CIDR)] {
-        [("--pod-network-cidr", self.podRange), ("--service-cidr", self.serviceRange)]
+        self.podRanges.map { ("--pod-network-cidr", $0) } + self.serviceRanges.map { ("--service-cidr", $0) }
     }
 
     /// Throws unless other machines can reach the node's address.
     func checkIsOnNetwork() throws(BootstrapError) {
         guard self.nodeAddress != self.podGateway else {
-            throw BootstrapError(.badOption, "this machine has no address that other nodes could reach")
+            throw BootstrapError(
+                .badOption,
+                "this machine has no \(self.podRange.family.rawValue) address that other nodes could reach"
+            )
         }
-        for (flag, range) in self.ranges where IPAddress(self.nodeAddress).map(range.contains) == true {
-            throw BootstrapError(.badOption, "the node's IP \(self.nodeAddress) lies in the cluster's \(flag) \(range)")
+        for (flag, range) in self.ranges {
+            guard let address = self.nodeAddresses.first(where: range.contains) else { continue }
+            throw BootstrapError(.badOption, "the node's IP \(address) lies in the cluster's \(flag) \(range)")
         }
     }
 }

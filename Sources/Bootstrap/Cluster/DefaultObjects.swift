@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -162,7 +163,7 @@ struct DefaultObjects: Sendable {
             $0.metadata.namespace = "kube-system"
             $0.metadata.name = "kube-dns"
             $0.metadata.labels = ["kubernetes.io/service-name": "kube-dns"]
-            $0.addressType = "IPv4"
+            $0.addressType = self.options.serviceRange.family.rawValue
             $0.ports = [("dns", "UDP"), ("dns-tcp", "TCP")].map { name, transport in
                 DiscoveryV1.EndpointPort {
                     $0.name = name

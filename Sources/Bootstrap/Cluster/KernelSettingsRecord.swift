@@ -9,9 +9,10 @@ struct KernelSettingsRecord {
     let path: String
 
     /// Notes the settings as they are, unless an earlier start of the cluster did.
-    func note() throws {
+    func note(withIPv6: Bool) throws {
         guard !Files.exists(self.path) else { return }
-        let lines = KernelSettings.paths.compactMap { path in Files.line(path).map { "\(path) \($0)\n" } }
+        let paths = KernelSettings.paths + (withIPv6 ? IPv6Settings.paths : [])
+        let lines = paths.compactMap { path in Files.line(path).map { "\(path) \($0)\n" } }
         try Files.makeDirectories(Files.parent(self.path))
         try Files.replace(self.path, with: Array(lines.joined().utf8))
     }
@@ -21,7 +22,8 @@ struct KernelSettingsRecord {
         guard let text = Files.line(self.path), try await !Self.hasOtherCluster() else { return }
         for line in text.split(separator: "\n") {
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
-            guard parts.count == 2, Files.line(parts[0]) != parts[1] else { continue }
+            // The setting of a link goes with it.
+            guard parts.count == 2, let value = Files.line(parts[0]), value != parts[1] else { continue }
             try Files.write(Array(parts[1].utf8), to: parts[0])
         }
     }

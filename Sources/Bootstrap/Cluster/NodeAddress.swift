@@ -1,19 +1,38 @@
 internal import Core
 internal import Glibc
+internal import Linux
 
 /// Finds the machine's own name and address.
 package enum NodeAddress {
-    /// 192.0.2.1 is for documentation (RFC 5737): no machine has it, so it is reached by the default route.
-    static let elsewhere = IPAddress(ipv4Number: 0xC000_0201)
+    /// IPv6 needs 1,280 bytes (RFC 8200 §5), and a tunnel between nodes takes up to 60 more.
+    private static let ipv6MTUMin = 1340
 
-    /// The address that packets to other machines leave with; of a machine without a way out its first that others may
-    /// reach; else 127.0.0.1.
-    package static func detect() -> String {
-        Self.address(towards: Self.elsewhere) ?? Self.firstInterfaceAddress() ?? "127.0.0.1"
+    /// An address for documentation (RFC 5737, RFC 3849): no machine has it, so it is reached by the default route.
+    static func elsewhere(_ family: IPFamily) -> IPAddress {
+        IPAddress(number: family == .ipv4 ? 0xC000_0201 : 0x2001_0DB8 << 96 | 1, family: family)
     }
 
-    /// True if an address is global unicast, and so reachable by pods and other machines: not loopback or link-local.
-    static func isReachable(_ address: String) -> Bool { IPAddress(address)?.isGlobalUnicast == true }
+    /// The families of a new cluster: those in which the machine has an address and a default route, else IPv4.
+    static func families() -> [IPFamily] {
+        guard let address = Self.address(towards: Self.elsewhere(.ipv6)), IPv6Settings.problem == nil else {
+            return [.ipv4]
+        }
+        guard Self.address(towards: Self.elsewhere(.ipv4)) != nil else { return [.ipv6] }
+        let mtu = (try? HostLinks())?.link(withAddress: address.description)?.mtu ?? 0
+        return mtu < Self.ipv6MTUMin ? [.ipv4] : [.ipv4, .ipv6]
+    }
+
+    /// The address of the machine's first family; else 127.0.0.1.
+    package static func detect() -> String { Self.detect(Self.families()[0])?.description ?? "127.0.0.1" }
+
+    /// The address that packets to other machines leave with; of a machine without a way out its first that others may
+    /// reach.
+    static func detect(_ family: IPFamily) -> IPAddress? {
+        if let address = Self.address(towards: Self.elsewhere(family)) { return address }
+        let links = ((try? HostLinks())?.links ?? [:]).sorted { if_nametoindex($0.key) < if_nametoindex($1.key) }
+        return links.flatMap { $0.value.networks.map(\.address).sorted { $0.number < $1.number } }
+            .first { $0.family == family && $0.isGlobalUnicast }
+    }
 
     /// The machine's name, in lower case, as node names are.
     package static func hostName() -> String {
@@ -26,47 +45,8 @@ package enum NodeAddress {
         return name.isEmpty ? "localhost" : name
     }
 
-    /// The source address of packets to an IPv4 address.
-    ///
-    /// A datagram socket that is connected has an address of its own, and nothing is sent.
-    static func address(towards destination: IPAddress) -> String? {
-        let descriptor = socket(AF_INET, Int32(SOCK_DGRAM.rawValue), 0)
-        guard descriptor >= 0 else { return nil }
-        defer { close(descriptor) }
-        var remote = sockaddr_in()
-        remote.sin_family = sa_family_t(AF_INET)
-        remote.sin_port = UInt16(53).bigEndian
-        remote.sin_addr.s_addr = destination.bytes.reduce(0 as UInt32) { $0 << 8 | UInt32($1) }.bigEndian
-        let size = socklen_t(MemoryLayout<sockaddr_in>.size)
-        let connected = withUnsafePointer(to: &remote) { pointer in
-            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { connect(descriptor, $0, size) }
-        }
-        guard connected == 0 else { return nil }
-        var local = sockaddr_in()
-        var length = size
-        let named = withUnsafeMutablePointer(to: &local) { pointer in
-            pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { getsockname(descriptor, $0, &length) }
-        }
-        return named == 0 ? Self.text(local.sin_addr).flatMap { Self.isReachable($0) ? $0 : nil } : nil
-    }
-
-    private static func firstInterfaceAddress() -> String? {
-        var list: UnsafeMutablePointer<ifaddrs>?
-        guard getifaddrs(&list) == 0 else { return nil }
-        defer { freeifaddrs(list) }
-        var next = list
-        while let entry = next?.pointee {
-            next = entry.ifa_next
-            guard let address = entry.ifa_addr, address.pointee.sa_family == sa_family_t(AF_INET) else { continue }
-            let text = address.withMemoryRebound(to: sockaddr_in.self, capacity: 1) { Self.text($0.pointee.sin_addr) }
-            if let text, Self.isReachable(text) { return text }
-        }
-        return nil
-    }
-
-    private static func text(_ address: in_addr) -> String? {
-        let number = UInt32(bigEndian: address.s_addr)
-        guard number != 0 else { return nil }
-        return IPAddress(ipv4Number: number).description
+    /// The source address of packets to an address, if pods and other machines can reach it.
+    static func address(towards destination: IPAddress) -> IPAddress? {
+        destination.localSource.flatMap { $0.isGlobalUnicast ? $0 : nil }
     }
 }

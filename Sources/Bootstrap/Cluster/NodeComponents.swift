@@ -56,7 +56,7 @@ struct NodeComponents: Sendable {
             group.addPart("network configuration") {
                 while true {
                     try await self.clock.tick(every: Self.upkeepInterval)
-                    await Cluster.attempt(self.logger) { try self.keepNetworkConfiguration() }
+                    await Cluster.attempt(self.logger) { try await self.keepNetworkConfiguration() }
                 }
             }
             if self.options.endpoint != nil {
@@ -86,21 +86,26 @@ struct NodeComponents: Sendable {
     /// A Node that was deleted and made anew may have another pod CIDR, and another node its old one.
     private func stopPodsOfFormerRange() async throws {
         let gateways = try HostLinks().links[self.options.bridgeName]?.addresses.compactMap { IPAddress($0) } ?? []
-        guard gateways.contains(where: { !self.options.nodePodRange.contains($0) }) else { return }
+        guard gateways.contains(where: { ip in !self.options.nodePodRanges.contains { $0.contains(ip) } }) else {
+            return
+        }
         try await self.console.step("pods of the former pod CIDR") {
             try await RuntimeShutdown.run(self.layout.runtimeConfiguration, logger: self.logger)
             try await PodBridge(options: self.options).remove()
         }
     }
 
-    /// Writes the configuration that CNI plugins read, where it says something else.
-    private func keepNetworkConfiguration() throws {
+    /// Prepares the machine for the CNI plugins, and writes their configuration where it says something else.
+    private func keepNetworkConfiguration() async throws {
+        // Before a plugin does, which would cost the machine its default route.
+        if self.options.hasIPv6 { try IPv6Settings.enableForwarding() }
         guard !self.options.hasExternalNetwork else { return }
+        try await PodBridge(options: self.options).ensure()
         let backend = self.options.endpoint == nil ? nil : self.options.networkBackend
         let network = try NetworkTemplate.bridge(
             name: self.options.tableName,
             bridge: self.options.bridgeName,
-            podCIDR: self.options.nodePodRange.description,
+            podCIDRs: self.options.nodePodRanges.map(\.description),
             dataDirectory: self.layout.networkState,
             masquerades: false,
             mtu: backend?.podMTU(nodeAddress: self.options.nodeAddress)
@@ -111,14 +116,11 @@ struct NodeComponents: Sendable {
     }
 
     private func runPodRouter() async throws {
-        guard let address = IPAddress(self.options.nodeAddress) else {
-            throw BootstrapError(.badOption, "--node-ip \(self.options.nodeAddress) is no IPv4 address")
-        }
         var configuration = PodRouter.Configuration(
             backend: self.options.networkBackend,
-            nodeAddress: address,
-            podRange: self.options.podRange,
-            nodePodRange: self.options.nodePodRange,
+            nodeAddresses: self.options.nodeAddresses,
+            podRanges: self.options.podRanges,
+            nodePodRanges: self.options.nodePodRanges,
             tunnel: self.options.tunnelName
         )
         if self.options.networkBackend == .wireguard {
@@ -151,7 +153,7 @@ struct NodeComponents: Sendable {
     }
 
     private func runRuntime(_ attachments: AttachedPods?) async throws {
-        try self.keepNetworkConfiguration()
+        try await self.keepNetworkConfiguration()
         var configuration = self.layout.runtimeConfiguration
         configuration.networkObserver = attachments.map(NetworkPolicyGate.init)
         try await RuntimeService(configuration, clock: self.clock, logger: self.logger.of("runtime")).run()
@@ -161,7 +163,7 @@ struct NodeComponents: Sendable {
         await Cluster.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
         var configuration = Kubelet.Configuration(
             nodeName: self.options.nodeName,
-            nodeIPs: [self.options.nodeAddress],
+            nodeIPs: self.options.nodeAddresses.map(\.description),
             runtimeSocketPath: self.layout.runtimeSocket
         )
         configuration.rootDirectory = self.layout.kubelet
@@ -170,6 +172,7 @@ struct NodeComponents: Sendable {
         configuration.clusterDNS = [self.options.dnsServiceAddress]
         configuration.clusterDomain = self.options.domain
         configuration.hasCloudProvider = self.options.hasCloudProvider
+        configuration.address = self.options.anyAddress
         configuration.port = self.options.kubeletPort
         configuration.cgroupRoot = "/" + self.options.cgroupName
         configuration.filtersAllCalls = self.options.seccompDefault

@@ -27,13 +27,14 @@ struct NodeRegistration: Sendable {
         var options = self.options
         var pause = Duration.milliseconds(10)
         while true {
-            var reason = "no pod CIDR yet: the controllers have no leader, or \(options.podRange) is used up"
+            var reason = "no pod CIDR yet: the controllers have no leader, or a range of --pod-cidr is used up"
             do {
                 let node = try await self.node()
                 try await self.mark(node)
-                options.assignedPodRange = CIDR(ipv4Network: node.spec.podCIDR)
+                options.assignedPodRanges = self.podRanges(of: node)
                 options.nodeAddress = self.detectedAddress ?? options.nodeAddress
-                if options.assignedPodRange != nil || !self.needsRange { return options }
+                options.secondNodeAddress = self.secondAddress
+                if !options.assignedPodRanges.isEmpty || !self.needsRange { return options }
             } catch {
                 reason = "\(error)"
             }
@@ -52,9 +53,13 @@ struct NodeRegistration: Sendable {
             if let address = self.detectedAddress, address != registered.nodeAddress {
                 throw BootstrapError(.notReady, "the node's IP has changed to \(address)")
             }
+            if let address = self.secondAddress, address != registered.secondNodeAddress {
+                throw BootstrapError(.notReady, "the node's second IP has changed to \(address)")
+            }
             guard let node = nodes.get(key) else { return }
-            if self.needsRange, let range = CIDR(ipv4Network: node.spec.podCIDR), range != registered.assignedPodRange {
-                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(range)")
+            let ranges = self.podRanges(of: node)
+            if self.needsRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
+                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(FamilyList.text(ranges))")
             }
             await Cluster.attempt(self.logger) { try await self.mark(node) }
         }
@@ -65,7 +70,19 @@ struct NodeRegistration: Sendable {
 
     /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
     private var detectedAddress: String? {
-        self.options.isWorker && !self.options.isNodeAddressFixed ? self.options.endpoint?.localAddress : nil
+        guard self.options.isWorker, !self.options.isNodeAddressFixed else { return nil }
+        return self.options.endpoint.flatMap(self.options.address(towards:))
+    }
+
+    private var secondAddress: IPAddress? {
+        self.options.isSecondNodeAddressFixed ? self.options.secondNodeAddress : self.options.detectedSecondAddress
+    }
+
+    /// The node's pod CIDRs in the order of the cluster's families; none unless it has one of each.
+    private func podRanges(of node: CoreV1.Node) -> [CIDR] {
+        let assigned = node.spec.podCIDRs.compactMap(CIDR.init(network:))
+        let ranges = self.options.families.compactMap { family in assigned.first { $0.family == family } }
+        return ranges.count == self.options.families.count ? ranges : []
     }
 
     private func node() async throws -> CoreV1.Node {
@@ -75,7 +92,8 @@ struct NodeRegistration: Sendable {
             var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
             if self.options.hasCloudProvider {
                 // The kubelet finds the Node made, and may not taint it then.
-                node.awaitCloudProvider(providedIPs: self.detectedAddress ?? self.options.nodeAddress)
+                let addresses = [self.detectedAddress ?? self.options.nodeAddress, self.secondAddress?.description]
+                node.awaitCloudProvider(providedIPs: FamilyList.text(addresses.compactMap(\.self)))
             }
             return try await self.client.create(node)
         }

@@ -3,44 +3,44 @@ internal import Glibc
 internal import Linux
 internal import Proxy
 
-/// The pods' bridge, made before the first pod: on a machine without a network the gateway of its pods is the node's
-/// address, where the API server and the DNS server are reached. The CNI plugin takes over a bridge that is there.
+/// The pods' bridge, where it must be there before the first pod; the CNI plugin takes it over. On a machine without a
+/// network the gateway of its pods is the node's address, where the API server and the DNS server are reached. And a
+/// bridge that the plugin makes passes no IPv6 for two seconds.
 struct PodBridge {
     let options: ClusterOptions
 
-    /// Makes what is missing, on a machine that has no other address.
+    private var name: String { self.options.bridgeName }
+
+    /// Makes what is missing, once the node's pod CIDRs are known.
     func ensure() async throws {
-        let (name, gateway) = (self.options.bridgeName, self.options.podGateway)
-        guard self.options.nodeAddress == gateway, !self.isInPlace else { return }
-        if if_nametoindex(name) == 0 {
-            try await Self.ip("link", "add", "name", name, "address", Self.mac(for: gateway), "type", "bridge")
+        guard self.options.endpoint == nil || !self.options.assignedPodRanges.isEmpty else { return }
+        for (range, services) in zip(self.options.nodePodRanges, self.options.serviceRanges) {
+            guard let gateway = range.address(at: 1) else { continue }
+            let hasNetwork = self.options.nodeAddresses.contains { $0.family == range.family && $0 != gateway }
+            if hasNetwork, range.family == .ipv4 { continue }
+            // Packets to services must have a way to go before the proxy's rules can send them elsewhere.
+            let routes = hasNetwork ? [] : [services]
+            // The kernel drops addresses and routes of a link that goes down.
+            let found = Set(try KernelRoutes.destinations(range.family, link: self.name))
+            if if_nametoindex(self.name) == 0 {
+                try await Self.ip("link", "add", "name", self.name, "address", self.mac, "type", "bridge")
+            }
+            if range.family == .ipv6 { try IPv6Settings.prepare(bridge: self.name) }
+            guard !found.isSuperset(of: [range] + routes) else { continue }
+            let address = ["address", "replace", "\(gateway)/\(range.prefixLength)", "dev", self.name]
+            try await Program.required("ip").run(address + (gateway.isIPv4 ? [] : ["nodad"]))
+            try await Self.ip("link", "set", self.name, "up")
+            for route in routes { try await Self.ip("route", "replace", route.description, "dev", self.name) }
         }
-        let network = "\(gateway)/\(self.options.nodePodRange.prefixLength)"
-        try await Self.ip("address", "replace", network, "dev", name)
-        try await Self.ip("link", "set", name, "up")
-        // Packets to services must have a way to go before the proxy's rules can send them elsewhere.
-        try await Self.ip("route", "replace", self.options.serviceRange.description, "dev", name)
     }
+
+    private var mac: String { Self.mac(for: self.options.podGateway) }
 
     /// A fixed MAC address for the bridge with this IP. One without changes it with every port, which neighbours notice
     /// late.
     static func mac(for address: String) -> String {
-        (["0a", "58"] + (IPAddress(address)?.bytes ?? []).map { String($0, radix: 16) }).joined(separator: ":")
-    }
-
-    /// True if the bridge has its address and both routes, which the kernel drops when it goes down.
-    private var isInPlace: Bool {
-        guard let table = try? Files.read("/proc/net/route"), let host = try? HostLinks() else { return false }
-        let routes = String(decoding: table, as: UTF8.self).split(separator: "\n").compactMap { line -> CIDR? in
-            // The interface, the destination and, as the eighth, the mask; in hexadecimal and network order.
-            let fields = line.split(separator: "\t")
-            guard fields.count > 7, fields[0] == self.options.bridgeName,
-                let destination = UInt32(fields[1], radix: 16), let mask = UInt32(fields[7], radix: 16)
-            else { return nil }
-            return CIDR("\(IPAddress(ipv4Number: UInt32(bigEndian: destination)))/\(mask.nonzeroBitCount)")
-        }
-        return host.addresses.contains(self.options.podGateway) && routes.contains(self.options.nodePodRange)
-            && routes.contains(self.options.serviceRange)
+        let bytes = IPAddress(address)?.bytes.suffix(4) ?? []
+        return (["0a", "58"] + bytes.map { String($0, radix: 16) }).joined(separator: ":")
     }
 
     /// Deletes the bridge, if it is there.

@@ -20,7 +20,7 @@ struct WorkerNode: Sendable {
 
     /// Runs the node until cancelled; calls `didBecomeReady` once. Whatever ends before that is thrown.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        try KernelSettingsRecord(path: self.layout.kernelSettings).note()
+        try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: self.options.hasIPv6)
         let balancer = APIServerBalancer(self.options, clock: self.clock, logger: self.logger.of("balancer"))
         let (binding, bound) = AsyncStream.makeStream(of: Void.self)
         try await withThrowingTaskGroup(of: Void.self) { group in

@@ -26,7 +26,7 @@ struct ClusterFlags: ParsableArguments {
 
     @Option(
         name: [.long, .customLong("apiserver-advertise-address")],
-        help: "Node IP; by default the address that routes to other machines."
+        help: "Node IPs, one per IP family; by default the addresses that route to other machines."
     )
     var nodeIP: String?
 
@@ -45,11 +45,17 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "The DNS server's port.")
     var dnsPort = 10053
 
-    @Option(name: [.long, .customLong("pod-network-cidr")], help: "CIDR range for pod IPs.")
-    var podCIDR = "10.244.0.0/16"
+    @Option(
+        name: [.long, .customLong("pod-network-cidr")],
+        help: """
+            CIDR ranges for pod IPs, one per IP family, separated by a comma; by default 10.244.0.0/16 and \
+            fd00:10:244::/56, as far as the machine has a route to the world of their family.
+            """
+    )
+    var podCIDR: String?
 
-    @Option(help: "CIDR range for Service cluster IPs.")
-    var serviceCIDR = "10.96.0.0/12"
+    @Option(help: "CIDR ranges for Service cluster IPs, likewise; by default 10.96.0.0/12 and fd00:10:96::/112.")
+    var serviceCIDR: String?
 
     @Option(name: [.long, .customLong("service-dns-domain")], help: "The cluster's DNS domain.")
     var clusterDomain = "cluster.local"
@@ -82,24 +88,9 @@ struct ClusterFlags: ParsableArguments {
     @OptionGroup var features: FeatureGateFlags
 
     /// The flags as one value, checked.
-    func options() throws -> ClusterOptions {
-        guard let podRange = CIDR(ipv4Network: self.podCIDR), podRange.prefixLength <= 29 else {
-            throw BootstrapError(.badOption, "--pod-cidr \(self.podCIDR) is not a CIDR of at least 8 IPv4 addresses")
-        }
-        guard let serviceRange = CIDR(ipv4Network: self.serviceCIDR), serviceRange.prefixLength <= 28 else {
-            throw BootstrapError(
-                .badOption,
-                "--service-cidr \(self.serviceCIDR) is not a CIDR of at least 16 addresses"
-            )
-        }
-        let address = self.nodeIP ?? NodeAddress.detect()
-        guard IPAddress(keepingMapped: address)?.isIPv4 == true else {
-            throw BootstrapError(.badOption, "--node-ip \(address) is not an IPv4 address")
-        }
-        let isReachable = NodeAddress.isReachable(address)
-        guard isReachable || self.nodeIP == nil else {
-            throw BootstrapError(.badOption, "--node-ip \(address) is unreachable from pods")
-        }
+    /// - Parameter families: those of a cluster whose own flags name none; by default the machine's.
+    func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
+        var options = try self.addressOptions(preferring: families)
         let paths = [self.dataDir, self.stateDir, self.kubeconfig, self.registryConfigPath]
         for path in paths where !path.hasPrefix("/") || path == "/" {
             throw BootstrapError(.badOption, "\(path) is not an absolute path")
@@ -107,15 +98,6 @@ struct ClusterFlags: ParsableArguments {
         guard self.dataDir != self.stateDir else {
             throw BootstrapError(.badOption, "--data-dir and --state-dir are both \(self.dataDir)")
         }
-        var options = ClusterOptions(
-            nodeName: (self.nodeName ?? NodeAddress.hostName()).lowercased(),
-            nodeAddress: address,
-            podRange: podRange,
-            serviceRange: serviceRange
-        )
-        // A machine without a network is reached at the gateway of its pods.
-        if !isReachable { options.nodeAddress = options.podGateway }
-        options.isNodeAddressFixed = self.nodeIP != nil
         options.dataDirectory = self.dataDir
         options.stateDirectory = self.stateDir
         options.kubeconfigPath = self.kubeconfig

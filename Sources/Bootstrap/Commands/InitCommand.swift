@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Controllers
 internal import Core
 internal import Identity
 internal import KubernetesAPI
@@ -98,11 +99,9 @@ struct InitCommand: AsyncParsableCommand {
             )
         }
         try options.checkIsOnNetwork()
-        guard options.podRange.prefixLength < 24 else {
-            throw BootstrapError(
-                .badOption,
-                "--pod-network-cidr \(options.podRange) is too small: each node takes a /24"
-            )
+        for range in options.podRanges where range.prefixLength >= range.nodeMaskSize {
+            let share = range.family == .ipv4 ? 24 : 120
+            throw BootstrapError(.badOption, "--pod-network-cidr \(range) is too small: each node takes a /\(share)")
         }
         let host = options.virtualIP?.description ?? options.nodeAddress
         if options.endpoint == nil { options.endpoint = .init(host: host, port: options.securePort) }

@@ -52,8 +52,8 @@ struct JoinCommand: AsyncParsableCommand {
         }
         let key = try self.certificateKey.map(CertificateKey.parse)
         let (console, logger) = (Console(), self.logging.logger())
-        var own = try self.cluster.options()
-        own.nodeAddress = self.cluster.nodeIP ?? endpoint.localAddress ?? own.nodeAddress
+        var own = try self.cluster.options(preferring: self.families(endpoint))
+        if !own.isNodeAddressFixed { own.nodeAddress = own.address(towards: endpoint) ?? own.nodeAddress }
         let info = try await console.step("discovery") { [isMember = ClusterLayout(own).hasStore] in
             do {
                 return try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
@@ -103,6 +103,11 @@ struct JoinCommand: AsyncParsableCommand {
         try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
     }
 
+    /// The IP families until the cluster has told its own.
+    private func families(_ endpoint: ControlPlaneEndpoint) -> [IPFamily]? {
+        self.cluster.nodeIP == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
+    }
+
     /// The flags to save: this machine's, and over them the cluster's.
     private func flags(
         _ own: ClusterOptions,
@@ -111,20 +116,22 @@ struct JoinCommand: AsyncParsableCommand {
     ) throws -> [String: String] {
         var flags = own.flags.filter { !ClusterOptions.clusterWideFlags.contains($0.key) }
         flags.merge(shared.nodeFlags) { _, shared in shared }
+        // Without the flag, a worker follows its address when that changes.
+        flags["--node-ip"] = self.cluster.nodeIP
         guard self.controlPlane else {
             guard try self.backup.schedule() == nil else { throw ValidationError("--backup-dir needs --control-plane") }
             flags["--worker"] = "true"
             flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
             flags["--control-plane-endpoint"] = endpoint.description
-            // Without the flag, the node follows its address when that changes.
-            flags["--node-ip"] = self.cluster.nodeIP
             return flags
         }
         flags.merge(shared.controlPlaneFlags) { _, shared in shared }
         flags.merge(try self.backup.schedule()?.flags ?? [:]) { _, own in own }
         flags["--has-store"] = "true"
-        let ownEndpoint = "\(own.nodeAddress):\(flags["--secure-port"] ?? "")"
-        return flags.merging(["--control-plane-endpoint": ownEndpoint]) { shared, _ in shared }
+        var node = try ClusterOptions(flags: flags)
+        if !node.isNodeAddressFixed { node.nodeAddress = node.address(towards: endpoint) ?? node.nodeAddress }
+        flags["--node-ip"] = node.flags["--node-ip"]
+        return flags.merging(["--control-plane-endpoint": node.ownEndpoint.description]) { shared, _ in shared }
     }
 
     private static func joinStore(

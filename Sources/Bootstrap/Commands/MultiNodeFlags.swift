@@ -37,8 +37,14 @@ struct MultiNodeFlags: ParsableArguments {
         }
         options.networkBackend = self.networkEncryption ? .wireguard : self.networkBackend
         options.virtualIP = try self.controlPlaneVip.map { text in
-            guard let address = IPAddress(text), address.isIPv4, address.isGlobalUnicast, text != options.nodeAddress
-            else { throw BootstrapError(.badOption, "--control-plane-vip \(text) is not a free IPv4 address") }
+            guard let address = IPAddress(text), options.families.contains(address.family), address.isGlobalUnicast,
+                !options.nodeAddresses.contains(address)
+            else {
+                throw BootstrapError(
+                    .badOption,
+                    "--control-plane-vip \(text) is not a free IP of the cluster's families"
+                )
+            }
             return address
         }
         options.extraServerNames = try self.apiserverCertExtraSans.lowercased().split(separator: ",").map { part in

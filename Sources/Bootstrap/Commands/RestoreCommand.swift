@@ -80,14 +80,19 @@ struct RestoreCommand: AsyncParsableCommand {
         flags.merge(saved.filter { ClusterOptions.clusterWideFlags.contains($0.key) }) { _, former in former }
         flags.merge(try (self.backup.schedule() ?? former.backupSchedule)?.flags ?? [:]) { _, own in own }
         flags["--has-store"] = "true"
+        // The node's address is of the backup's IP family, which may not be this machine's first.
+        flags["--node-ip"] = self.cluster.nodeIP
+        let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
+        flags["--node-ip"] = node.flags["--node-ip"]
         if self.controlPlaneEndpoint != nil || self.controlPlaneVip != nil {
             flags["--control-plane-vip"] = self.controlPlaneVip
             flags["--control-plane-endpoint"] =
-                self.controlPlaneEndpoint?.description ?? self.controlPlaneVip.map { "\($0):\(former.securePort)" }
+                self.controlPlaneEndpoint?.description
+                ?? self.controlPlaneVip.map { "\($0.asURLHost):\(former.securePort)" }
         } else if former.endpoint == nil {
             flags["--node-ip"] = self.cluster.nodeIP
         } else if former.endpoint == former.ownEndpoint {
-            flags["--control-plane-endpoint"] = "\(own.nodeAddress):\(former.securePort)"
+            flags["--control-plane-endpoint"] = node.ownEndpoint.description
         }
         return flags
     }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Linux
 internal import Logging
 internal import Transport
@@ -61,15 +62,15 @@ struct UpCommand: AsyncParsableCommand {
 
     /// The flags that describe the node as one value, checked.
     func options() throws -> ClusterOptions {
-        var options = try self.cluster.options()
+        var options = try self.cluster.options(preferring: self.localNodes.networks()?.map(\.family))
         try self.network.apply(to: &options)
         try self.server.apply(to: &options)
         options.backupSchedule = try self.backup.schedule()
-        options.localNodes = try self.localNodes.shape()
+        options.localNodes = try self.localNodes.shape(families: options.families)
         (options.isWorker, options.hasStore) = (self.worker, self.hasStore)
         options.isInKubeadmCluster = self.kubeadmCluster
-        if self.worker {
-            options.nodeAddress = self.cluster.nodeIP ?? options.endpoint?.localAddress ?? options.nodeAddress
+        if self.worker, !options.isNodeAddressFixed {
+            options.nodeAddress = options.endpoint.flatMap(options.address(towards:)) ?? options.nodeAddress
         }
         return options
     }

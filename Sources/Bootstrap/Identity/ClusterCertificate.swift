@@ -57,7 +57,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         var profile = self.subject(nodeName: options.nodeName)
         guard profile.usages.contains(.server) else { return profile }
         profile.dnsNames = [options.nodeName, "localhost"]
-        profile.ipAddresses = ["127.0.0.1", options.nodeAddress]
+        profile.ipAddresses = ["127.0.0.1"] + options.nodeAddresses.map(\.description)
         if self == .apiServer {
             profile.dnsNames += ["kubernetes", "kubernetes.default", "kubernetes.default.svc"]
             profile.dnsNames += ["kubernetes.default.svc.\(options.domain)"]

@@ -76,12 +76,12 @@ struct JoinObjects: Sendable {
         apiVersion: kubeadm.k8s.io/v1beta4
         kind: ClusterConfiguration
         clusterName: \(AdministratorFile.clusterName)
-        controlPlaneEndpoint: \(self.endpoint)
+        controlPlaneEndpoint: "\(self.endpoint)"
         kubernetesVersion: \(ProductVersion.kubernetes)
         networking:
           dnsDomain: \(self.options.domain)
-          podSubnet: \(self.options.podRange)
-          serviceSubnet: \(self.options.serviceRange)
+          podSubnet: \(FamilyList.text(self.options.podRanges))
+          serviceSubnet: \(FamilyList.text(self.options.serviceRanges))
 
         """
     }
@@ -94,7 +94,7 @@ struct JoinObjects: Sendable {
         authentication:
           x509: {clientCAFile: /etc/kubernetes/pki/ca.crt}
         cgroupDriver: systemd
-        clusterDNS: [\(self.options.dnsServiceAddress)]
+        clusterDNS: ["\(self.options.dnsServiceAddress)"]
         clusterDomain: \(self.options.domain)
         rotateCertificates: true
         serverTLSBootstrap: true

@@ -44,6 +44,8 @@ struct KubeadmConfiguration: Equatable {
                 if command == .initialization, let phase = Self.addons[path] {
                     if value == "true" { phases.append(phase.rawValue) }
                 } else if let flag = fields[path] {
+                    // The kubelet's two addresses count before the API server's one.
+                    if flag == "--node-ip", self.flags[flag]?.contains(",") == true { continue }
                     self.flags[flag] = value
                 } else if command == .initialization, let flag = Self.serverFlag(path) {
                     self.flags[flag] = value
@@ -91,6 +93,7 @@ struct KubeadmConfiguration: Equatable {
         "InitConfiguration.localAPIEndpoint.bindPort": "--secure-port",
         "InitConfiguration.nodeRegistration.name": "--node-name",
         "InitConfiguration.nodeRegistration.kubeletExtraArgs.cloud-provider": "--cloud-provider",
+        "InitConfiguration.nodeRegistration.kubeletExtraArgs.node-ip": "--node-ip",
         "InitConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
         "InitConfiguration.skipPhases": "--skip-phases",
         "ClusterConfiguration.controlPlaneEndpoint": "--control-plane-endpoint",
@@ -110,6 +113,7 @@ struct KubeadmConfiguration: Equatable {
         "JoinConfiguration.controlPlane.localAPIEndpoint.advertiseAddress": "--node-ip",
         "JoinConfiguration.nodeRegistration.name": "--node-name",
         "JoinConfiguration.nodeRegistration.kubeletExtraArgs.cloud-provider": "--cloud-provider",
+        "JoinConfiguration.nodeRegistration.kubeletExtraArgs.node-ip": "--node-ip",
         "JoinConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
     ]
 }

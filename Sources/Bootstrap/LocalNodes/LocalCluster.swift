@@ -13,9 +13,18 @@ struct LocalCluster: Sendable {
         @Option(help: "Run this many nodes, each in namespaces of its own and in the background: see `martlet node`.")
         var nodes: Int?
         @Option(help: "With --nodes: the number of control planes among them.") var controlPlanes = 1
-        @Option(help: "With --nodes: CIDR range for the nodes' IPs.") var nodesCIDR = "172.30.0.0/24"
+        @Option(
+            help: """
+                With --nodes: CIDR ranges for the nodes' IPs, one per IP family; by default 172.30.0.0/24 and \
+                fd00:172:30::/64.
+                """
+        )
+        var nodesCIDR: String?
 
-        func shape() throws -> Shape? {
+        func networks() throws -> [CIDR]? { try self.nodesCIDR.map { try FamilyList.ranges($0, flag: "--nodes-cidr") } }
+
+        /// - Parameter families: the cluster's.
+        func shape(families: [IPFamily]) throws -> Shape? {
             guard let count = self.nodes else {
                 if self.controlPlanes == 1 { return nil }
                 throw BootstrapError(.badOption, "--control-planes needs --nodes")
@@ -23,28 +32,36 @@ struct LocalCluster: Sendable {
             guard (1...200).contains(count), (1...count).contains(self.controlPlanes) else {
                 throw BootstrapError(.badOption, "--nodes is from 1 to 200, and --control-planes from 1 to --nodes")
             }
-            guard let network = CIDR(ipv4Network: self.nodesCIDR), network.prefixLength <= 24 else {
-                throw BootstrapError(.badOption, "--nodes-cidr \(self.nodesCIDR) is not an IPv4 CIDR of /24 or larger")
+            let given = try self.networks() ?? []
+            for network in given where network.hostBits < 8 || !families.contains(network.family) {
+                let text = "--nodes-cidr \(network) has less than 256 addresses, or is of no IP family of the cluster"
+                throw BootstrapError(.badOption, text)
             }
-            return Shape(count: count, controlPlanes: self.controlPlanes, network: network)
+            let networks = families.compactMap { family in
+                given.first { $0.family == family } ?? CIDR(family == .ipv4 ? "172.30.0.0/24" : "fd00:172:30::/64")
+            }
+            return Shape(count: count, controlPlanes: self.controlPlanes, networks: networks)
         }
     }
 
-    /// The number of nodes, and their network.
+    /// The number of nodes, and their networks, the primary IP family's first.
     struct Shape: Hashable, Sendable {
         var count: Int
         var controlPlanes: Int
-        var network: CIDR
+        var networks: [CIDR]
 
         var flags: [String: String] {
             [
                 "--nodes": "\(self.count)", "--control-planes": "\(self.controlPlanes)",
-                "--nodes-cidr": "\(self.network)",
+                "--nodes-cidr": FamilyList.text(self.networks),
             ]
         }
 
         /// The host has the first address, the virtual IP is the second, and node N has 10 + N.
-        func address(_ index: Int) -> String { self.network.address(at: index)?.description ?? "" }
+        func addresses(_ index: Int) -> [IPAddress] { self.networks.compactMap { $0.address(at: index) } }
+
+        /// The one of the primary family.
+        func address(_ index: Int) -> String { self.addresses(index).first?.description ?? "" }
     }
 
     private let options: ClusterOptions
@@ -68,13 +85,15 @@ struct LocalCluster: Sendable {
         (options.localNodes, options.endpoint) = (nil, nil)
         options.nodeName = "node-\(number)"
         options.nodeAddress = self.shape.address(10 + number)
+        options.secondNodeAddress = self.shape.addresses(10 + number).dropFirst().first
+        options.isSecondNodeAddressFixed = options.secondNodeAddress != nil
         options.dataDirectory += "/nodes/\(options.nodeName)"
         options.stateDirectory += "/nodes/\(options.nodeName)"
         options.kubeconfigPath = "\(options.dataDirectory)/pki/admin.conf"
         return LocalNode(
             options: options,
             isControlPlane: number <= self.shape.controlPlanes,
-            network: self.shape.network,
+            networks: self.shape.networks,
             bridge: self.bridge,
             link: "mn\(number)" + self.options.suffix
         )
@@ -85,7 +104,7 @@ struct LocalCluster: Sendable {
         try self.checkFitsWhatIsThere()
         try await Preflight(options: self.options).checkAndClaim()
         try SavedFlags(dataDirectory: self.options.dataDirectory).write(self.options.flags)
-        console.line("Starting a cluster of \(self.shape.count) nodes in \(self.shape.network)")
+        console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
         try await console.step("network") { try await self.makeNetwork() }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
         // Side by side: a control plane is not ready before a quorum runs.
@@ -179,41 +198,53 @@ struct LocalCluster: Sendable {
 
     /// The bridge with the host's address, and NAT for what nodes send to the world.
     private func makeNetwork() async throws {
-        let (network, own) = (self.shape.network, self.shape.address(1))
-        for (name, link) in try HostLinks().links
-        where name != self.bridge && link.addresses.compactMap({ IPAddress($0) }).contains(where: network.contains) {
-            throw BootstrapError(.badOption, "the link \(name) is in \(network): choose another with --nodes-cidr")
+        for (name, link) in try HostLinks().links where name != self.bridge {
+            for network in self.shape.networks where link.networks.contains(where: { network.contains($0.address) }) {
+                throw BootstrapError(.badOption, "the link \(name) is in \(network): choose another with --nodes-cidr")
+            }
         }
-        try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note()
-        try Files.write(Array("1".utf8), to: "/proc/sys/net/ipv4/ip_forward")
-        let mac = PodBridge.mac(for: own)
-        let commands = """
-            \(if_nametoindex(self.bridge) == 0 ? "link add \(self.bridge) address \(mac) type bridge" : "")
-            address replace \(own)/\(network.prefixLength) dev \(self.bridge)
-            link set \(self.bridge) up
+        try KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings).note(withIPv6: self.options.hasIPv6)
+        let ip = try Program.required("ip")
+        if if_nametoindex(self.bridge) == 0 {
+            let mac = PodBridge.mac(for: self.shape.address(1))
+            try await ip.run(["link", "add", self.bridge, "address", mac, "type", "bridge"])
+        }
+        if self.options.families.contains(.ipv4) {
+            try Files.write(Array("1".utf8), to: "/proc/sys/net/ipv4/ip_forward")
+        }
+        if self.options.hasIPv6 {
+            try IPv6Settings.prepare(bridge: self.bridge)
+            try IPv6Settings.enableForwarding()
+        }
+        let addresses = zip(self.shape.addresses(1), self.shape.networks).map { own, network in
+            "address replace \(own)/\(network.prefixLength) dev \(self.bridge)\n"
+        }
+        try await ip.run(["-batch", "-"], input: addresses.joined() + "link set \(self.bridge) up\n")
+        try await NftClient().apply(self.rules)
+    }
 
-            """
-        try await Program.required("ip").run(["-batch", "-"], input: commands)
-        try await NftClient().apply(
-            """
-            table ip \(self.options.tableName)
-            flush table ip \(self.options.tableName)
-            table ip \(self.options.tableName) {
+    private var rules: String {
+        let rules = self.shape.networks.map { network in
+            "\(network.family == .ipv4 ? "ip" : "ip6") saddr \(network) oifname != \"\(self.bridge)\" masquerade"
+        }
+        return """
+            table inet \(self.options.tableName)
+            flush table inet \(self.options.tableName)
+            table inet \(self.options.tableName) {
                 chain nodes {
                     type nat hook postrouting priority srcnat
-                    ip saddr \(network) oifname != "\(self.bridge)" masquerade
+                    \(rules.joined(separator: "; "))
                 }
             }
 
             """
-        )
     }
 
     /// The first control plane's kubeconfig, with the address at which the host reaches the API.
     private func writeKubeconfig() throws {
         let first = self.node(1).options
         var kubeconfig = try Kubeconfig(path: first.kubeconfigPath)
-        let server = "https://\(self.virtualIP ?? first.nodeAddress):\(first.securePort)"
+        let server = ControlPlaneEndpoint(host: self.virtualIP ?? first.nodeAddress, port: first.securePort).url
         kubeconfig.clusters[AdministratorFile.clusterName]?.server = server
         try kubeconfig.write(to: self.options.kubeconfigPath)
     }

@@ -10,8 +10,8 @@ internal import Proxy
 struct LocalNode: Sendable {
     let options: ClusterOptions
     let isControlPlane: Bool
-    /// The network of all nodes, whose first address is the host's.
-    let network: CIDR
+    /// The networks of all nodes, whose first addresses are the host's.
+    let networks: [CIDR]
     let bridge: String
     /// The host's end of the node's veth pair.
     let link: String
@@ -42,13 +42,11 @@ struct LocalNode: Sendable {
             try await self.powerOff()
             let pid = try await self.makeNamespaces()
             try await ip.run(["link", "add", self.link, "type", "veth", "peer", "name", "eth0", "netns", "\(pid)"])
-            let commands = """
-                link set lo up
-                address add \(self.options.nodeAddress)/\(self.network.prefixLength) dev eth0
-                link set eth0 up
-                route add default via \(self.network.address(at: 1)?.description ?? "")
-
-                """
+            var commands = "link set lo up\nlink set eth0 up\n"
+            for (address, network) in zip(self.options.nodeAddresses, self.networks) {
+                commands += "address add \(address)/\(network.prefixLength) dev eth0\n"
+                commands += "route add default via \(network.address(at: 1)?.description ?? "")\n"
+            }
             try await Program.required("nsenter").run(
                 ["--net=/proc/\(pid)/ns/net", "ip", "-batch", "-"],
                 input: commands
@@ -60,10 +58,11 @@ struct LocalNode: Sendable {
 
     private func makeNamespaces() async throws -> Int32 {
         // The host's stub resolver is at a loopback address, which is another one here. With SIGCHLD ignored, the
-        // kernel reaps the orphans.
+        // kernel reaps the orphans. Duplicate address detection would keep the new link's IPv6 useless for two seconds.
         let script = """
             hostname \(self.name) && mount --make-rshared / || exit
             [ ! -e /run/systemd/resolve/resolv.conf ] || mount --bind /run/systemd/resolve/resolv.conf /etc/resolv.conf
+            dad=/proc/sys/net/ipv6/conf/default/accept_dad; [ ! -w $dad ] || echo 0 > $dad
             : > "$0"; exec env --ignore-signal=CHLD sleep infinity
             """
         let ready = "\(self.options.stateDirectory).ready"

@@ -18,17 +18,17 @@ struct PortPlan {
         self.gateway = options.podGateway
         var ports: [Port] = []
         if !options.inheritsListener {
-            ports.append(Port(flag: "--secure-port", host: "0.0.0.0", port: options.securePort))
+            ports.append(Port(flag: "--secure-port", host: options.anyAddress, port: options.securePort))
         }
         if !options.isWorker {
-            let host = options.endpoint == nil ? "127.0.0.1" : "0.0.0.0"
+            let host = options.endpoint == nil ? "127.0.0.1" : options.anyAddress
             ports.append(Port(flag: "--store-port", host: host, port: options.storePort))
         }
         if !options.isWorker, options.endpoint != nil {
-            ports.append(Port(flag: "--store-peer-port", host: "0.0.0.0", port: options.storePeerPort))
+            ports.append(Port(flag: "--store-peer-port", host: options.anyAddress, port: options.storePeerPort))
         }
         ports += [
-            Port(flag: "--kubelet-port", host: "0.0.0.0", port: options.kubeletPort),
+            Port(flag: "--kubelet-port", host: options.anyAddress, port: options.kubeletPort),
             Port(flag: "--dns-port", host: options.nodeAddress, port: options.dnsPort, transports: [.tcp, .udp]),
         ]
         self.ports = ports

@@ -55,7 +55,7 @@ struct Preflight {
         _ = try SchedulerSettings(self.options)
         // Services, certificates and running pods have addresses of the old range.
         let range = DirectoryMarker.read(in: self.options.dataDirectory)?.flags["--service-cidr"]
-        if let range, range != self.options.serviceRange.description, Files.exists(ClusterLayout(self.options).store) {
+        if let range, range != self.options.flags["--service-cidr"], Files.exists(ClusterLayout(self.options).store) {
             throw BootstrapError(.badOption, "this cluster was made with --service-cidr \(range): add that flag")
         }
     }
@@ -91,6 +91,7 @@ struct Preflight {
             return NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
         case .kernel:
             var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+            if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
             if self.options.networkBackend == .wireguard, self.options.localNodes == nil,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)
             {

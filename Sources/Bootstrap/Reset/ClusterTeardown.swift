@@ -110,11 +110,10 @@ struct ClusterTeardown {
     private func removeLinks() async throws {
         try await PodBridge(options: self.options).remove()
         let flags = self.plan.parts.first?.marker.flags ?? [:]
-        guard flags["--control-plane-endpoint"]?.isEmpty == false, let range = flags["--pod-cidr"].flatMap({ CIDR($0) })
-        else {
-            return
-        }
-        try await PodRouter.remove(podRange: range, tunnel: self.options.tunnelName)
+        guard flags["--control-plane-endpoint"]?.isEmpty == false,
+            let ranges = try? FamilyList.ranges(flags["--pod-cidr"] ?? "", flag: "--pod-cidr")
+        else { return }
+        try await PodRouter.remove(podRanges: ranges, tunnel: self.options.tunnelName)
     }
 
     /// Unmounts the pods' mounts, newest first. Disks that somebody mounted for the cluster stay.

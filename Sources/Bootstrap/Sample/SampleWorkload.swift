@@ -62,6 +62,7 @@ struct SampleWorkload {
     }
 
     private func prove(_ what: String, host: String, port: Int) async throws {
+        let url = "http://\(host.asURLHost):\(port)"
         var answers: Set<String> = []
         for _ in 0..<200 where answers.count < Self.replicas {
             if let answer = await Self.ask(host: host, port: port, logger: self.logger) {
@@ -71,9 +72,9 @@ struct SampleWorkload {
             }
         }
         guard answers.count == Self.replicas else {
-            throw BootstrapError(.notReady, "\(what) http://\(host):\(port) answers from \(answers.count) replicas")
+            throw BootstrapError(.notReady, "\(what) \(url) answers from \(answers.count) replicas")
         }
-        self.console.line("  curl http://\(host):\(port)  →  \(answers.sorted().joined(separator: ", "))")
+        self.console.line("  curl \(url)  →  \(answers.sorted().joined(separator: ", "))")
     }
 
     /// The name of the replica that answers; nil when none does. Each request has a connection of its own, and so a

@@ -33,16 +33,22 @@ package struct EndpointSliceController: Controller {
             return Reconciliation()
         }
         let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
-        let endpoints = PodEndpoint.all(of: service, pods)
         let present = world.list(DiscoveryV1.EndpointSlice.self, by: Self.byService, "\(key)").filter { slice in
             slice.metadata.labels[Self.managedByLabel] == Self.managedBy && !slice.metadata.isDeleting
         }
-        var zones: [String: String] = [:]
-        for name in Set(endpoints.map(\.nodeName)) {
-            let node = world.get(CoreV1.Node.self, ObjectKey(name: name))
-            zones[name] = node?.metadata.labels["topology.kubernetes.io/zone"]
+        let types = service.families.map(\.rawValue)
+        var writes: [Write] = []
+        for family in service.families {
+            let endpoints = PodEndpoint.all(of: service, pods, family: family)
+            var zones: [String: String] = [:]
+            for name in Set(endpoints.map(\.nodeName)) {
+                let node = world.get(CoreV1.Node.self, ObjectKey(name: name))
+                zones[name] = node?.metadata.labels["topology.kubernetes.io/zone"]
+            }
+            let plan = SlicePlan(service: service, addressType: family.rawValue, zones: zones)
+            writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.rawValue })
         }
-        return Reconciliation(SlicePlan(service: service, zones: zones).writes(for: endpoints, present: present))
+        return Reconciliation(writes + present.filter { !types.contains($0.addressType) }.map { .delete($0) })
     }
 }
 

@@ -30,7 +30,8 @@ package struct EndpointsController: Controller {
             return Reconciliation(present.map { [.delete($0)] } ?? [])
         }
         guard service.selectsPods, !service.metadata.isDeleting else { return Reconciliation() }
-        let endpoints = PodEndpoint.all(of: service, world.list(CoreV1.Pod.self, namespace: key.namespace))
+        let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
+        let endpoints = PodEndpoint.all(of: service, pods, family: service.families[0])
         var wanted = present ?? CoreV1.Endpoints()
         wanted.metadata.namespace = key.namespace
         wanted.metadata.name = key.name

@@ -28,12 +28,14 @@ struct PodEndpoint: Hashable {
     var nodeName: String
     var target: CoreV1.ObjectReference
 
-    /// Nil for pods without an address, those that have ended, and those none of the service's ports fits. Also for
-    /// those whose node says that they are at an address of its loopback: the API would refuse all others with it.
-    init?(_ pod: CoreV1.Pod, of service: CoreV1.Service) {
-        let address = pod.status.podIPs.first?.ip ?? pod.status.podIP
-        guard !pod.isTerminated, IPAddress(address)?.isGlobalUnicast == true else { return nil }
-        self.address = address
+    /// Nil for pods without an address of the family, those that have ended, and those none of the service's ports
+    /// fits. Also for those whose node says that they are at an address of its loopback: the API would refuse all
+    /// others with it.
+    init?(_ pod: CoreV1.Pod, of service: CoreV1.Service, family: IPFamily) {
+        let addresses = (pod.status.podIPs.map(\.ip) + [pod.status.podIP]).lazy.compactMap { IPAddress($0) }
+        guard !pod.isTerminated, let address = addresses.first(where: { $0.family == family }), address.isGlobalUnicast
+        else { return nil }
+        self.address = address.description
         self.ports = service.spec.ports.compactMap { Self.port($0, of: pod) }.sorted()
         if self.ports.isEmpty, !service.spec.ports.isEmpty { return nil }
         self.isTerminating = pod.metadata.deletionTimestamp != nil
@@ -70,12 +72,12 @@ struct PodEndpoint: Hashable {
     }
 
     /// The endpoints of a service whose selector finds these pods.
-    static func all(of service: CoreV1.Service, _ pods: [CoreV1.Pod]) -> [PodEndpoint] {
+    static func all(of service: CoreV1.Service, _ pods: [CoreV1.Pod], family: IPFamily) -> [PodEndpoint] {
         let selector = service.spec.selector
         return pods.compactMap { pod in
             let labels = pod.metadata.labels
             guard selector.allSatisfy({ labels[$0.key] == $0.value }) else { return nil }
-            return PodEndpoint(pod, of: service)
+            return PodEndpoint(pod, of: service, family: family)
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -32,6 +33,12 @@ extension CoreV1.Service {
 
     /// Its endpoints follow its selector; those of other services are somebody else's business.
     var selectsPods: Bool { !self.spec.selector.isEmpty && self.spec.type != "ExternalName" }
+
+    /// The families of its endpoints, the primary one first; never none.
+    var families: [IPFamily] {
+        let named = self.spec.ipFamilies.compactMap(IPFamily.init)
+        return named.isEmpty ? [IPAddress(self.spec.clusterIP)?.family ?? .ipv4] : named
+    }
 
     /// It has no address of its own.
     var isHeadless: Bool { self.spec.clusterIP == "None" || self.spec.clusterIP.isEmpty }

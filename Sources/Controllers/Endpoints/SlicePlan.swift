@@ -8,6 +8,8 @@ struct SlicePlan {
     static let endpointsMax = 100
 
     let service: CoreV1.Service
+    /// The IP family of all its endpoints and slices.
+    let addressType: String
     /// The zones of nodes by their names.
     let zones: [String: String]
 
@@ -19,11 +21,9 @@ struct SlicePlan {
         var remaining = present
         var writes: [Write] = []
         for (ports, members) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
-            let isIPv6 = members.first?.address.contains(":") ?? false
-            let type = isIPv6 ? "IPv6" : "IPv4"
-            let fitting = remaining.filter { $0.addressType == type && $0.ports.map(\.asPort).sorted() == ports }
+            let fitting = remaining.filter { $0.ports.map(\.asPort).sorted() == ports }
             remaining.removeAll { slice in fitting.contains { $0.metadata.uid == slice.metadata.uid } }
-            writes += self.fill(fitting, members: members, ports: ports, addressType: type)
+            writes += self.fill(fitting, members: members, ports: ports)
         }
         return writes + remaining.map { .delete($0) }
     }
@@ -31,8 +31,7 @@ struct SlicePlan {
     private func fill(
         _ slices: [DiscoveryV1.EndpointSlice],
         members: [PodEndpoint],
-        ports: [PodEndpoint.Port],
-        addressType: String
+        ports: [PodEndpoint.Port]
     ) -> [Write] {
         var unplaced = Dictionary(members.map { ($0.target.uid, $0) }, uniquingKeysWith: { first, _ in first })
         var contents = slices.map { slice -> [PodEndpoint] in
@@ -51,16 +50,11 @@ struct SlicePlan {
                 writes.append(.delete(slice))
                 continue
             }
-            let updated = self.slice(slice, endpoints: contents[place], ports: ports, addressType: addressType)
+            let updated = self.slice(slice, endpoints: contents[place], ports: ports)
             if updated != slice { writes.append(.update(updated).tolerating(.notFound)) }
         }
         while !rest.isEmpty || (slices.isEmpty && writes.isEmpty) {
-            let made = self.slice(
-                nil,
-                endpoints: Array(rest.prefix(Self.endpointsMax)),
-                ports: ports,
-                addressType: addressType
-            )
+            let made = self.slice(nil, endpoints: Array(rest.prefix(Self.endpointsMax)), ports: ports)
             writes.append(.create(made))
             rest = rest.dropFirst(Self.endpointsMax)
         }
@@ -70,8 +64,7 @@ struct SlicePlan {
     private func slice(
         _ present: DiscoveryV1.EndpointSlice?,
         endpoints: [PodEndpoint],
-        ports: [PodEndpoint.Port],
-        addressType: String
+        ports: [PodEndpoint.Port]
     ) -> DiscoveryV1.EndpointSlice {
         var slice = present ?? DiscoveryV1.EndpointSlice()
         slice.metadata.namespace = self.service.metadata.namespace
@@ -81,7 +74,7 @@ struct SlicePlan {
         slice.metadata.labels[EndpointSliceController.managedByLabel] = EndpointSliceController.managedBy
         if self.service.isHeadless { slice.metadata.labels[CoreV1.Service.headlessLabel] = "" }
         slice.metadata.ownerReferences = [MetaV1.OwnerReference(controller: self.service)]
-        slice.addressType = addressType
+        slice.addressType = self.addressType
         slice.ports = ports.map(\.inSlice)
         slice.endpoints = endpoints.map(self.endpoint)
         return slice

@@ -3,17 +3,17 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Gives every node its part of the network that pods' addresses are from.
+/// Gives every node its part of each network that pods' addresses are from.
 package struct NodeIPAMController: Controller {
     package static let name = "node-ipam-controller"
     /// All nodes share one key, so that no part is given out twice.
     private static let key = ObjectKey(name: "nodes")
 
-    private let pool: CIDRPool
+    private let pools: [CIDRPool]
 
-    /// Makes the controller that hands out parts of `pool`.
-    package init(pool: CIDRPool) {
-        self.pool = pool
+    /// Makes the controller that hands out parts of `pools`, one per IP family.
+    package init(pools: [CIDRPool]) {
+        self.pools = pools
     }
 
     package var watches: [Watch<ObjectKey>] {
@@ -27,10 +27,11 @@ package struct NodeIPAMController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         let nodes = world.list(CoreV1.Node.self)
-        var taken = Set(nodes.flatMap(\.spec.podCIDRs)).union(nodes.map(\.spec.podCIDR))
+        var taken = Set(nodes.flatMap { $0.spec.podCIDRs + [$0.spec.podCIDR] }.compactMap { CIDR($0)?.masked })
         var result = Reconciliation()
         for node in nodes where node.spec.podCIDR.isEmpty && !node.metadata.isDeleting {
-            guard let part = self.pool.free(taken: taken) else {
+            let parts = self.pools.compactMap { $0.free(taken: taken) }
+            guard let first = parts.first, parts.count == self.pools.count else {
                 result.events.append(
                     EventNote(
                         object: node,
@@ -41,10 +42,10 @@ package struct NodeIPAMController: Controller {
                 )
                 continue
             }
-            taken.insert(part)
+            taken.formUnion(parts)
             var updated = node
-            updated.spec.podCIDR = part
-            updated.spec.podCIDRs = [part]
+            updated.spec.podCIDR = first.description
+            updated.spec.podCIDRs = parts.map(\.description)
             result.writes.append(.update(updated).tolerating(.notFound))
         }
         return result

@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import NIOPosix
 internal import Transport
@@ -14,10 +15,10 @@ enum TCPProber {
             try? await channel.close()
             return .success
         } catch let error as ChannelError {
-            if case .connectTimeout = error { return .failure("dial tcp \(host):\(port): i/o timeout") }
-            return .failure("dial tcp \(host):\(port): \(error)")
+            if case .connectTimeout = error { return .failure("dial tcp \(host.asURLHost):\(port): i/o timeout") }
+            return .failure("dial tcp \(host.asURLHost):\(port): \(error)")
         } catch {
-            return .failure("dial tcp \(host):\(port): connect: connection refused")
+            return .failure("dial tcp \(host.asURLHost):\(port): connect: connection refused")
         }
     }
 }

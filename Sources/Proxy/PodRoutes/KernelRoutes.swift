@@ -1,29 +1,53 @@
-internal import Core
+package import Core
 internal import Glibc
 internal import Linux
 
 /// The pod routes that the kernel has now, read by rtnetlink(7): a check that finds nothing wrong starts no process.
-struct KernelRoutes {
+package struct KernelRoutes {
     private(set) var plan = RoutePlan()
     /// The networks that the machine reaches without a router.
     private(set) var connected: [CIDR] = []
 
-    init(podRange: CIDR, tunnel name: String) throws {
+    init(podRanges: [CIDR], tunnel name: String) throws {
         let tunnel = if_nametoindex(name)
-        // RTM_GETROUTE; RT_TABLE_MAIN; RTA_DST, RTA_OIF and RTA_GATEWAY; RTPROT_KERNEL.
-        for (header, attributes) in try Self.dump(type: 26, family: AF_INET) where header[4] == 254 {
-            guard let range = attributes[1].flatMap(IPAddress.init(bytes:)).flatMap({ CIDR("\($0)/\(header[1])") })
-            else { continue }
-            if header[5] == 2 { self.connected.append(range) }
-            guard header[5] == RoutePlan.routeProtocol, podRange.contains(range), let link = attributes[4],
-                let gateway = attributes[5].flatMap(IPAddress.init(bytes:))
-            else { continue }
-            self.plan.routes[range] = .init(gateway: gateway, isTunnelled: Netlink.number(link[...]) == tunnel)
+        for podRange in podRanges {
+            for route in try Self.routes(podRange.family) {
+                guard let gateway = route.gateway else {
+                    // RTPROT_KERNEL, and RTPROT_RA for a prefix that a router has advertised.
+                    if [2, 9].contains(route.origin) { self.connected.append(route.range) }
+                    continue
+                }
+                guard route.origin == RoutePlan.routeProtocol, podRange.contains(route.range) else { continue }
+                self.plan.routes[route.range] = .init(gateway: gateway, isTunnelled: route.link == tunnel)
+            }
+            guard tunnel != 0 else { continue }
+            for (address, mac) in try Self.neighbours(on: tunnel, family: Self.number(podRange.family)) {
+                self.plan.neighbours[address] = mac
+            }
         }
         guard tunnel != 0 else { return }
-        for (address, mac) in try Self.neighbours(on: tunnel, family: AF_INET) { self.plan.neighbours[address] = mac }
         for (address, mac) in try Self.neighbours(on: tunnel, family: AF_BRIDGE) { self.plan.forwarding[mac] = address }
     }
+
+    /// The networks of a family that are routed to a link.
+    package static func destinations(_ family: IPFamily, link name: String) throws -> [CIDR] {
+        let link = if_nametoindex(name)
+        return try Self.routes(family).filter { $0.link == link }.map(\.range)
+    }
+
+    private typealias Route = (range: CIDR, origin: UInt8, link: UInt32, gateway: IPAddress?)
+
+    private static func routes(_ family: IPFamily) throws -> [Route] {
+        // RTM_GETROUTE; RT_TABLE_MAIN; RTA_DST, RTA_OIF and RTA_GATEWAY.
+        try Self.dump(type: 26, family: Self.number(family)).compactMap { header, attributes in
+            guard header[4] == 254, let address = attributes[1].flatMap(IPAddress.init(bytes:)),
+                let range = CIDR(address: address, prefixLength: Int(header[1])), let link = attributes[4]
+            else { return nil }
+            return (range, header[5], Netlink.number(link[...]), attributes[5].flatMap(IPAddress.init(bytes:)))
+        }
+    }
+
+    private static func number(_ family: IPFamily) -> Int32 { family == .ipv4 ? AF_INET : AF_INET6 }
 
     private static func neighbours(on link: UInt32, family: Int32) throws -> [(IPAddress, mac: String)] {
         // RTM_GETNEIGH; NUD_PERMANENT; NDA_DST and NDA_LLADDR.

@@ -5,7 +5,8 @@ package import KubernetesClient
 internal import Linux
 package import Logging
 
-/// The pod network between nodes: keeps a route to every other node's pod CIDR, without NAT. Routes stay when it ends.
+/// The pod network between nodes: keeps a route to every other node's pod CIDRs, without NAT. Routes stay when it
+/// ends.
 package struct PodRouter: Sendable {
     /// The transport of packets between nodes (`--network-backend`).
     package enum Backend: String, Sendable, CaseIterable {
@@ -23,7 +24,9 @@ package struct PodRouter: Sendable {
         /// The MTU for the pods of the node with this address; nil when no link has the address.
         package func podMTU(nodeAddress: String) throws -> Int? {
             let link = try HostLinks().link(withAddress: nodeAddress)
-            return link.map { $0.mtu - self.overheadBytes }
+            // The header of IPv6 is longer than that of IPv4.
+            let more = self.overheadBytes > 0 && IPAddress(nodeAddress)?.family == .ipv6 ? 20 : 0
+            return link.map { $0.mtu - self.overheadBytes - more }
         }
 
         private var overheadBytes: Int {
@@ -37,23 +40,41 @@ package struct PodRouter: Sendable {
         }
     }
 
-    /// A node's place in the pod network.
+    /// A node's place in the pod network. Each list has one entry per IP family, the primary one first; a node may lack
+    /// an address of the other.
     package struct Configuration: Sendable {
         let backend: Backend
-        let nodeAddress: IPAddress
-        let podRange: CIDR
-        let nodePodRange: CIDR
+        let nodeAddresses: [IPAddress]
+        let podRanges: [CIDR]
+        let nodePodRanges: [CIDR]
         let tunnel: String
         /// The node's private key for the `wireguard` backend.
         package var wireGuardKey = ""
 
         /// - Parameter tunnel: the name of the VXLAN or WireGuard device.
-        package init(backend: Backend, nodeAddress: IPAddress, podRange: CIDR, nodePodRange: CIDR, tunnel: String) {
+        package init(
+            backend: Backend,
+            nodeAddresses: [IPAddress],
+            podRanges: [CIDR],
+            nodePodRanges: [CIDR],
+            tunnel: String
+        ) {
+            precondition(!nodeAddresses.isEmpty && !podRanges.isEmpty && !nodePodRanges.isEmpty, "no IP family")
             self.backend = backend
-            self.nodeAddress = nodeAddress
-            self.podRange = podRange
-            self.nodePodRange = nodePodRange
+            self.nodeAddresses = nodeAddresses
+            self.podRanges = podRanges
+            self.nodePodRanges = nodePodRanges
             self.tunnel = tunnel
+        }
+
+        /// The node's end of the tunnel.
+        var nodeAddress: IPAddress { self.nodeAddresses[0] }
+
+        /// Clusters that share a machine have different pod ranges, and so get different VXLAN network identifiers.
+        var networkIdentifier: Int {
+            let bytes = self.podRanges[0].address.bytes
+            guard bytes.count > 4 else { return bytes.prefix(3).reduce(0) { $0 << 8 | Int($1) } }
+            return bytes.reduce(0) { ($0 * 257 + Int($1)) & 0xFF_FFFF }
         }
     }
 
@@ -82,7 +103,7 @@ package struct PodRouter: Sendable {
         let nodes = try informers.informer(CoreV1.Node.self)
         let bell = Doorbell()
         nodes.onChange { old, new in
-            let hasMoved = old?.spec.podCIDR != new?.spec.podCIDR || old?.internalIPv4 != new?.internalIPv4
+            let hasMoved = old?.spec.podCIDRs != new?.spec.podCIDRs || old?.internalIPs != new?.internalIPs
             if hasMoved || old?.wireGuardKey != new?.wireGuardKey { bell.ring() }
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -111,21 +132,21 @@ package struct PodRouter: Sendable {
         return works ? nil : "the kernel has no WireGuard: Linux 5.6 or later with CONFIG_WIREGUARD is needed"
     }
 
-    /// Removes the routes into `podRange` and the tunnel device; does nothing where there are none.
-    package static func remove(podRange: CIDR, tunnel: String) async throws {
+    /// Removes the routes into `podRanges` and the tunnel device; does nothing where there are none.
+    package static func remove(podRanges: [CIDR], tunnel: String) async throws {
         if if_nametoindex(tunnel) != 0 { try await Self.batch("ip", ["link delete \(tunnel)"]) }
-        let found = try KernelRoutes(podRange: podRange, tunnel: tunnel).plan
+        let found = try KernelRoutes(podRanges: podRanges, tunnel: tunnel).plan
         try await Self.batch("ip", RoutePlan().ipCommands(from: found, tunnel: tunnel))
     }
 
     private func sync(_ nodes: [CoreV1.Node]) async throws {
-        let (range, tunnel) = (self.configuration.podRange, self.configuration.tunnel)
-        var kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
+        let (ranges, tunnel) = (self.configuration.podRanges, self.configuration.tunnel)
+        var kernel = try KernelRoutes(podRanges: ranges, tunnel: tunnel)
         let plan = RoutePlan(nodes: nodes, connected: kernel.connected, configuration: self.configuration)
         let linkCommands = try self.linkCommands(needsVXLAN: !plan.forwarding.isEmpty)
         if !linkCommands.isEmpty {
             try await Self.batch("ip", linkCommands)
-            kernel = try KernelRoutes(podRange: range, tunnel: tunnel)
+            kernel = try KernelRoutes(podRanges: ranges, tunnel: tunnel)
         }
         if self.configuration.backend == .wireguard {
             guard let program = Program("wg") else { throw ProxyError(.programMissing, "wg: install wireguard-tools") }
@@ -143,22 +164,23 @@ package struct PodRouter: Sendable {
 
     /// The input for `ip -batch` that makes, corrects or deletes the tunnel device.
     private func linkCommands(needsVXLAN: Bool) throws -> [String] {
-        let (range, tunnel) = (self.configuration.nodePodRange, self.configuration.tunnel)
+        let (ranges, tunnel) = (self.configuration.nodePodRanges, self.configuration.tunnel)
         let (link, backend) = (try HostLinks().links[tunnel], self.configuration.backend)
         let deletion = link == nil ? [] : ["link delete \(tunnel)"]
         guard needsVXLAN || backend == .wireguard else { return deletion }
         guard let mtu = try backend.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
             throw ProxyError(.noRoute, "no link has the node's address \(self.configuration.nodeAddress)")
         }
-        if let link, link.isUp, link.mtu == mtu, link.addresses == ["\(range.address)"] { return [] }
-        let setUp = ["address add \(range.address)/32 dev \(tunnel)", "link set \(tunnel) mtu \(mtu) up"]
+        // Of IPv6 it needs none: the kernel takes the one nearest to the destination, which is the pods' gateway.
+        let addresses = ranges.filter { $0.family == .ipv4 }.map(\.address.description)
+        if let link, link.isUp, link.mtu == mtu, link.addresses == Set(addresses) { return [] }
+        let setUp = addresses.map { "address add \($0)/32 dev \(tunnel)" } + ["link set \(tunnel) mtu \(mtu) up"]
         if backend == .wireguard {
             return [link == nil ? "link add \(tunnel) type wireguard" : "address flush dev \(tunnel)"] + setUp
         }
-        // Clusters that share a machine have different pod ranges, and so get different network identifiers.
-        let identifier = self.configuration.podRange.address.bytes.prefix(3).reduce(0) { $0 << 8 | Int($1) }
-        let vxlan = "type vxlan id \(identifier) dstport \(Self.vxlanPort) nolearning"
-        return deletion + ["link add \(tunnel) address \(RoutePlan.endpointMAC(of: range)) \(vxlan)"] + setUp
+        let local = self.configuration.nodeAddress.isIPv4 ? "" : " local ::"
+        let vxlan = "type vxlan id \(self.configuration.networkIdentifier) dstport \(Self.vxlanPort)\(local) nolearning"
+        return deletion + ["link add \(tunnel) address \(RoutePlan.endpointMAC(of: ranges[0])) \(vxlan)"] + setUp
     }
 
     /// With `-force`, the failure of one node's entry keeps no other from being made.

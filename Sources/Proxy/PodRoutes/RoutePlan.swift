@@ -3,7 +3,8 @@ internal import KubernetesAPI
 
 /// The kernel entries by which a node reaches the pods of all others. Pure.
 ///
-/// A VXLAN endpoint's IP and MAC address follow from its node's pod CIDR, so that nodes need publish nothing.
+/// A VXLAN endpoint's IP and MAC address follow from its node's pod CIDR, so that nodes need publish nothing. One
+/// tunnel between the nodes' addresses of the primary family carries the pods' packets of both.
 struct RoutePlan: Hashable, Sendable {
     /// A route to another node's pod CIDR.
     struct Route: Hashable, Sendable {
@@ -14,7 +15,7 @@ struct RoutePlan: Hashable, Sendable {
     /// Another node as WireGuard knows it.
     struct Peer: Hashable, Sendable {
         var address: IPAddress
-        var podRange: CIDR
+        var podRanges: [CIDR]
     }
 
     private static let wireGuardPort = 51820
@@ -22,7 +23,7 @@ struct RoutePlan: Hashable, Sendable {
     static let routeProtocol: UInt8 = 77
 
     var routes: [CIDR: Route] = [:]
-    /// The ARP table of the VXLAN device: the MAC address of each remote endpoint.
+    /// The neighbours of the VXLAN device: the MAC address of each remote endpoint.
     var neighbours: [IPAddress: String] = [:]
     /// Its forwarding database: the node's address for each of those MAC addresses.
     var forwarding: [String: IPAddress] = [:]
@@ -36,34 +37,51 @@ struct RoutePlan: Hashable, Sendable {
     /// - Parameter connected: the networks that this machine reaches without a router.
     init(nodes: [CoreV1.Node], connected: [CIDR], configuration: PodRouter.Configuration) {
         // Both ends must decide alike, so a second link of this machine does not count.
-        let link = connected.filter { $0.contains(configuration.nodeAddress) }
+        let link = connected.filter { network in configuration.nodeAddresses.contains(where: network.contains) }
+        let backend = configuration.backend
         // The oldest first, so that a new node cannot take another's key for its own.
         for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
-            // A node may register with any pod CIDR: none gets a route beyond the cluster's, or into this node's.
-            guard let range = CIDR(ipv4Network: node.spec.podCIDR), configuration.podRange.contains(range),
-                range.prefixLength == configuration.nodePodRange.prefixLength, range != configuration.nodePodRange,
-                let address = node.internalIPv4, address != configuration.nodeAddress,
-                !configuration.podRange.contains(address)
+            let (ranges, addresses) = (configuration.podRanges(of: node), configuration.addresses(of: node))
+            guard let first = ranges.first, first.family == configuration.nodeAddress.family,
+                let address = addresses.first(where: { $0.family == first.family })
             else { continue }
-            if configuration.backend == .wireguard {
-                // Also without a key: the device drops what the default route would send unencrypted.
-                self.routes[range] = Route(gateway: range.address, isTunnelled: true)
-                guard let key = node.wireGuardKey, self.peers[key] == nil else { continue }
-                self.peers[key] = Peer(address: address, podRange: range)
-            } else if configuration.backend != .vxlan, link.contains(where: { $0.contains(address) }) {
-                self.routes[range] = Route(gateway: address, isTunnelled: false)
-            } else if configuration.backend == .routes {
-                self.unreachable.append(node.metadata.name)
-            } else {
-                self.routes[range] = Route(gateway: range.address, isTunnelled: true)
-                self.neighbours[range.address] = Self.endpointMAC(of: range)
-                self.forwarding[Self.endpointMAC(of: range)] = address
+            for range in ranges {
+                let neighbour = addresses.first { $0.family == range.family }
+                if backend == .wireguard {
+                    // Also without a key: the device drops what the default route would send unencrypted.
+                    self.routes[range] = Route(gateway: Self.endpoint(of: range), isTunnelled: true)
+                } else if backend != .vxlan, let neighbour, link.contains(where: { $0.contains(neighbour) }) {
+                    self.routes[range] = Route(gateway: neighbour, isTunnelled: false)
+                } else if backend == .routes {
+                    if self.unreachable.last != node.metadata.name { self.unreachable.append(node.metadata.name) }
+                } else {
+                    self.routes[range] = Route(gateway: Self.endpoint(of: range), isTunnelled: true)
+                    self.neighbours[Self.endpoint(of: range)] = Self.endpointMAC(of: first)
+                    self.forwarding[Self.endpointMAC(of: first)] = address
+                }
+            }
+            if backend == .wireguard, let key = node.wireGuardKey, self.peers[key] == nil {
+                self.peers[key] = Peer(address: address, podRanges: ranges)
             }
         }
     }
 
+    /// The next hop in the tunnel to a pod CIDR. Of IPv6 it is a link-local address that no packet bears: the first of
+    /// the range is its routers' anycast address (RFC 4291 §2.6.1).
+    private static func endpoint(of range: CIDR) -> IPAddress {
+        guard range.family == .ipv6 else { return range.address }
+        return IPAddress(number: 0xFE80 << 112 | 1 << 32 | UInt128(Self.number(of: range)), family: .ipv6)
+    }
+
+    /// A number that tells a node's pod CIDR from the others'.
+    private static func number(of range: CIDR) -> UInt32 {
+        UInt32(truncatingIfNeeded: range.address.number >> (range.family == .ipv4 ? 0 : range.hostBits))
+    }
+
     /// A locally administered address.
-    static func endpointMAC(of range: CIDR) -> String { Self.text(mac: [0x0A, 0x4D] + range.address.bytes) }
+    static func endpointMAC(of range: CIDR) -> String {
+        Self.text(mac: [0x0A, 0x4D] + IPAddress(ipv4Number: Self.number(of: range)).bytes)
+    }
 
     static func text(mac: [UInt8]) -> String { mac.map { String($0, radix: 16) }.joined(separator: ":") }
 
@@ -89,7 +107,9 @@ struct RoutePlan: Hashable, Sendable {
     /// The configuration of the WireGuard device, for wg(8).
     func wireGuardConfiguration(privateKey: String) -> String {
         let peers = self.peers.sorted { $0.key < $1.key }.map { key, peer in
-            "[Peer]\nPublicKey=\(key)\nEndpoint=\(peer.address):\(Self.wireGuardPort)\nAllowedIPs=\(peer.podRange)\n"
+            let endpoint = "\(peer.address.description.asURLHost):\(Self.wireGuardPort)"
+            let ranges = peer.podRanges.map(\.description).joined(separator: ",")
+            return "[Peer]\nPublicKey=\(key)\nEndpoint=\(endpoint)\nAllowedIPs=\(ranges)\n"
         }
         return "[Interface]\nPrivateKey=\(privateKey)\nListenPort=\(Self.wireGuardPort)\n" + peers.joined()
     }
@@ -114,8 +134,25 @@ extension CoreV1.Node {
 
     fileprivate var seniority: (Int64, String) { (self.metadata.creationTimestamp.seconds, self.metadata.name) }
 
-    var internalIPv4: IPAddress? {
+    var internalIPs: [IPAddress] {
         self.status.addresses.filter { $0.type == "InternalIP" }.compactMap { IPAddress($0.address) }
-            .first { $0.isIPv4 && $0.isGlobalUnicast }
+            .filter(\.isGlobalUnicast)
+    }
+}
+
+extension PodRouter.Configuration {
+    /// A node may register with any pod CIDRs: none gets a route beyond the cluster's, or into this node's.
+    fileprivate func podRanges(of node: CoreV1.Node) -> [CIDR] {
+        let claimed = ([node.spec.podCIDR] + node.spec.podCIDRs).compactMap(CIDR.init(network:))
+        return zip(self.podRanges, self.nodePodRanges).compactMap { all, own in
+            claimed.first { all.contains($0) && $0.prefixLength == own.prefixLength && $0 != own }
+        }
+    }
+
+    /// The addresses of another node that can be a next hop.
+    fileprivate func addresses(of node: CoreV1.Node) -> [IPAddress] {
+        node.internalIPs.filter { address in
+            !self.nodeAddresses.contains(address) && !self.podRanges.contains { $0.contains(address) }
+        }
     }
 }

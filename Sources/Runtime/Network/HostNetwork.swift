@@ -4,8 +4,10 @@ internal import Linux
 
 /// A snapshot of the host network state that pods depend on: links, the gateway address and host port rules.
 struct HostNetwork {
+    private static let ipv6Suffix = " of IPv6"
+
     private let links: HostLinks
-    /// The chains of nftables' table `nat` that have rules.
+    /// The chains of nftables' tables `nat` that have rules; those of IPv6 with a suffix.
     private let chains: Set<String>
 
     /// - Parameter hasPorts: whether any pod has ports on the host.
@@ -28,7 +30,9 @@ struct HostNetwork {
             anchors.insert("address \(address)")
         }
         let chain = Self.portChain(network: network, sandboxID: sandboxID)
-        if self.chains.contains(chain) { anchors.insert("chain \(chain)") }
+        for name in [chain, chain + Self.ipv6Suffix] where self.chains.contains(name) {
+            anchors.insert("chain \(name)")
+        }
         return anchors
     }
 
@@ -42,8 +46,15 @@ struct HostNetwork {
     }
 
     private static func readChains() throws(SyscallError) -> Set<String> {
-        // NFT_MSG_GETRULE with `struct nfgenmsg`, NFTA_RULE_TABLE; NFTA_RULE_CHAIN.
-        let rules = try Netlink.ask(.netfilter, type: 10 << 8 | 7, [2, 0, 0, 0] + Netlink.attribute(1, "nat"))
-        return Set(rules.compactMap { NetlinkAttributes($0.dropFirst(4)).text(2) })
+        var chains: Set<String> = []
+        // NFPROTO_IPV4 and NFPROTO_IPV6.
+        for (family, suffix) in [(2 as UInt8, ""), (10, Self.ipv6Suffix)] {
+            // NFT_MSG_GETRULE with `struct nfgenmsg`, NFTA_RULE_TABLE; NFTA_RULE_CHAIN.
+            let request = [family, 0, 0, 0] + Netlink.attribute(1, "nat")
+            for rule in try Netlink.ask(.netfilter, type: 10 << 8 | 7, request) {
+                if let name = NetlinkAttributes(rule.dropFirst(4)).text(2) { chains.insert(name + suffix) }
+            }
+        }
+        return chains
     }
 }

@@ -102,7 +102,7 @@ struct NetworkPlugins: Sendable {
             "IgnoreUnknown=1", "K8S_POD_NAMESPACE=\(pod.namespace)", "K8S_POD_NAME=\(pod.name)",
             "K8S_POD_INFRA_CONTAINER_ID=\(pod.sandboxID)", "K8S_POD_UID=\(pod.uid)",
         ]
-        if let address = pod.address { arguments.append("IP=\(address)") }
+        if let address = pod.addresses.first { arguments.append("IP=\(address)") }
         return [
             "CNI_COMMAND=\(command)", "CNI_CONTAINERID=\(pod.sandboxID)", "CNI_NETNS=\(pod.path)",
             "CNI_IFNAME=\(Self.interface)", "CNI_PATH=\(self.directories.joined(separator: ":"))",
@@ -124,6 +124,11 @@ struct NetworkPlugins: Sendable {
         let wanted = pod.capabilities.filter { plugin["capabilities"]?[$0.key]?.bool == true }
         if !wanted.isEmpty { configuration["runtimeConfig"] = .object(JSONObject(byKey: wanted)) }
         configuration["capabilities"] = nil
+        // `IP=` in the environment takes only one (CNI conventions, "args in network config").
+        if pod.addresses.count > 1, configuration["args"] == nil {
+            let others = JSONValue.array(pod.addresses.dropFirst().map(JSONValue.string))
+            configuration["args"] = .object(["cni": .object(["ips": others])])
+        }
         return .object(configuration)
     }
 }

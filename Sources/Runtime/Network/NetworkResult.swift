@@ -27,8 +27,8 @@ struct NetworkPod: Hashable, Sendable {
     var uid: String
     /// The file that holds its network namespace.
     var path: String
-    /// The address that it had before, and shall have again.
-    var address: String?
+    /// The addresses that it had before, and shall have again.
+    var addresses: [String] = []
     /// See `NetworkCapabilities`.
     var capabilities: [String: JSONValue] = [:]
 }

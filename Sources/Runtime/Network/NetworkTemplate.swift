@@ -5,7 +5,7 @@ package enum NetworkTemplate {
     /// The plugins that it names.
     static let plugins = ["bridge", "host-local", "portmap"]
 
-    /// A bridge with addresses from one range, masquerading what leaves it, and host ports.
+    /// A bridge with addresses from one range per IP family, masquerading what leaves it, and host ports.
     ///
     /// `masquerades` is off where the service proxy's own rules do it, which need no iptables.
     /// `dataDirectory` remembers which address is whose; it belongs into the state directory, so that a reset or a
@@ -13,7 +13,7 @@ package enum NetworkTemplate {
     package static func bridge(
         name: String = "martlet",
         bridge: String = "martlet0",
-        podCIDR: String,
+        podCIDRs: [String],
         dataDirectory: String,
         masquerades: Bool = true,
         mtu: Int? = nil
@@ -27,8 +27,8 @@ package enum NetworkTemplate {
             "ipam": .object([
                 "type": .string("host-local"),
                 "dataDir": .string(dataDirectory),
-                "ranges": .array([.array([.object(["subnet": .string(podCIDR)])])]),
-                "routes": .array([.object(["dst": .string("0.0.0.0/0")])]),
+                "ranges": .array(podCIDRs.map { .array([.object(["subnet": .string($0)])]) }),
+                "routes": .array(podCIDRs.map { .object(["dst": .string($0.contains(":") ? "::/0" : "0.0.0.0/0")]) }),
             ]),
         ]
         if let mtu { plugin["mtu"] = .integer(Int64(mtu)) }

@@ -142,7 +142,7 @@ final class PodNetworks: Sendable {
     private func reattach(_ id: String) async throws -> Bool {
         guard let record = self.records.sandboxes[id], record.isReady, let old = record.network else { return false }
         var pod = try Self.pod(id, record.config, path: self.context.paths.networkNamespace(id))
-        pod.address = old.addresses.first
+        pod.addresses = old.addresses
         let wanted = pod
         let network = try await BlockingWork.run(.plugins) {
             try? self.plugins.delete(old.list, wanted, result: old.result)
@@ -151,7 +151,7 @@ final class PodNetworks: Sendable {
             } catch {
                 // Another pod may have its address by now.
                 var other = wanted
-                other.address = nil
+                other.addresses = []
                 return try self.plugins.add(old.list, other)
             }
         }

@@ -13,6 +13,7 @@ struct ParityTests {
 
     @Test(arguments: [
         "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "schemas", "watches",
+        "families",
     ])
     func answersAreTheOriginals(name: String) async throws {
         var transcript = try ParityRecording(name)
@@ -20,6 +21,7 @@ struct ParityTests {
         let key = try await ServiceAccountKey()
         try await TestServer.run {
             $0.serviceAccountKey = key
+            if name == "families" { $0.serviceCIDRs = ["fd00:96::/108", "10.96.0.0/12"] }
         } _: { [transcript] server in
             var client = try ParityClient(client: server.admin)
             for exchange in transcript.exchanges {

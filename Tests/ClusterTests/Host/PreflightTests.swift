@@ -89,7 +89,7 @@ struct PreflightTests {
         options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
         (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
         options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
-        options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, network: options.podRange)
+        options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
         (options.hasLocalVolumes, options.installsSnapshotDefinitions, options.hasCloudProvider) = (false, true, true)
         #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }

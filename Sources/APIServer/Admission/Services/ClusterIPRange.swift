@@ -1,19 +1,24 @@
 internal import Core
 
-/// The range that cluster IPs come from: IPv4, `10.96.0.0/12` and none greater, as in Kubernetes.
+/// A range that cluster IPs come from: of 20 bits at most, such as `10.96.0.0/12`, as in Kubernetes.
 struct ClusterIPRange: Hashable, Sendable {
     private let range: CIDR
     let text: String
 
     /// Nil when the text is no such range.
     init?(_ text: String) {
-        guard let range = CIDR(text), range.address.isIPv4, (12...30).contains(range.prefixLength) else { return nil }
+        guard let range = CIDR(text), !range.address.isMapped, (2...20).contains(range.hostBits) else { return nil }
         self.range = range
         self.text = text
     }
 
-    /// The addresses that can be given out: all but the first, the network's own, and the last, the broadcast address.
-    var usableCount: Int { (1 << (32 - self.range.prefixLength)) - 2 }
+    var family: IPFamily { self.range.family }
+
+    /// The addresses that can be given out: never the network's own; of IPv4 not the broadcast address, of IPv6 none
+    /// beyond the first 65,536.
+    var usableCount: Int {
+        self.family == .ipv4 ? (1 << self.range.hostBits) - 2 : (1 << min(16, self.range.hostBits)) - 1
+    }
 
     /// The text of a usable address.
     func address(at index: Int) -> String { self.range.address(at: index + 1)?.description ?? "" }

@@ -1,35 +1,80 @@
+internal import Core
 internal import KubernetesAPI
 
 extension ServiceAllocation {
-    /// Settles of which families a service is, on a cluster whose services have addresses of IPv4 alone.
-    static func setFamilies(of service: inout CoreV1.Service) throws {
-        let spec = service.spec
-        if spec.clusterIP == Self.none, spec.selector.isEmpty {
-            // Whoever makes its endpoints may give it some of either family.
-            if spec.ipFamilies.isEmpty { service.spec.ipFamilies = ["IPv4"] }
-            if spec.ipFamilies.count < 2, spec.ipFamilyPolicy != "SingleStack" {
-                service.spec.ipFamilies.append(service.spec.ipFamilies == ["IPv4"] ? "IPv6" : "IPv4")
+    private static let singleStack = "SingleStack"
+
+    /// Settles `ipFamilyPolicy` and `ipFamilies`, by what the service says and what the cluster has.
+    func setFamilies(of service: inout CoreV1.Service, old: CoreV1.ServiceSpec?) throws {
+        let name = service.metadata.name
+        func check(_ errors: [FieldError]) throws {
+            guard errors.isEmpty else { throw StatusError.invalid(GroupKind(group: "", kind: "Service"), name, errors) }
+        }
+        var spec = service.spec
+        // Whoever makes the endpoints of such a service may give it some of either family.
+        let isUnbound = spec.clusterIP == Self.none && spec.selector.isEmpty
+        spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? (isUnbound ? "RequireDualStack" : Self.singleStack)
+        try check(spec.addressErrors)
+        let isSingle = spec.ipFamilyPolicy == Self.singleStack
+        if isSingle, let old {
+            // The policy alone gives up the second address.
+            if spec.clusterIPs == old.clusterIPs { spec.clusterIPs = Array(spec.clusterIPs.prefix(1)) }
+            if spec.ipFamilies == old.ipFamilies { spec.ipFamilies = Array(spec.ipFamilies.prefix(1)) }
+        }
+        try check(Self.policyErrors(spec, old: old) + self.inferFamilies(&spec))
+        if !isUnbound { try check(self.clusterErrors(spec)) }
+        if spec.ipFamilies.isEmpty { spec.ipFamilies = self.pools.prefix(1).map(\.range.family.rawValue) }
+        if !isSingle, isUnbound || self.pools.count > 1, spec.ipFamilies.count == 1 {
+            spec.ipFamilies += spec.ipFamilies.compactMap { IPFamily(rawValue: $0)?.other.rawValue }
+        }
+        service.spec = spec
+    }
+
+    /// The errors of lists whose lengths contradict the policy.
+    private static func policyErrors(_ spec: CoreV1.ServiceSpec, old: CoreV1.ServiceSpec?) -> [FieldError] {
+        let lists = [
+            (spec.clusterIPs, old?.clusterIPs, one: "cluster IP", two: "cluster IPs"),
+            (spec.ipFamilies, old?.ipFamilies, one: "IP family", two: "IP families"),
+        ]
+        let policy = spec.ipFamilyPolicy ?? ""
+        return lists.compactMap { new, former, one, two in
+            let detail: String
+            if policy == Self.singleStack, new.count == 2 {
+                detail = "must be 'RequireDualStack' or 'PreferDualStack' when multiple \(two) are specified"
+            } else if policy != Self.singleStack, !new.isEmpty, new.count < former?.count ?? 0 {
+                detail = "must be 'SingleStack' to release the secondary \(one)"
+            } else {
+                return nil
             }
-            service.spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? "RequireDualStack"
-            return
+            return .invalid("spec.ipFamilyPolicy", .string(policy), detail)
         }
+    }
+
+    /// Adds the families of addresses that have none named; returns errors for those that the cluster lacks.
+    private func inferFamilies(_ spec: inout CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
-        if spec.ipFamilies.isEmpty, spec.clusterIP.contains(":") {
-            let shown = BadValue.raw(GoSyntax.list([spec.clusterIP]))
-            errors.append(.invalid("spec.clusterIPs[0]", shown, "IPv6 is not configured on this cluster"))
+        for (index, address) in spec.clusterIPs.enumerated() where index >= spec.ipFamilies.count {
+            guard let family = IPAddress(address)?.family.rawValue else { break }
+            if self.pool(of: family) != nil {
+                spec.ipFamilies.append(family)
+                continue
+            }
+            let (place, shown) = (FieldPath("spec.clusterIPs").index(index), GoSyntax.list(spec.clusterIPs))
+            errors.append(.invalid(place, .raw(shown), "\(family) is not configured on this cluster"))
         }
-        if spec.ipFamilyPolicy == "RequireDualStack" {
+        return errors
+    }
+
+    /// The errors of a service that asks for more than the cluster has.
+    private func clusterErrors(_ spec: CoreV1.ServiceSpec) -> [FieldError] {
+        var errors: [FieldError] = []
+        if spec.ipFamilyPolicy == "RequireDualStack", self.pools.count < 2 {
             let detail = "this cluster is not configured for dual-stack services"
             errors.append(.invalid("spec.ipFamilyPolicy", "RequireDualStack", detail))
         }
-        for (index, family) in spec.ipFamilies.enumerated() where family == "IPv6" {
-            let place = FieldPath("spec.ipFamilies").index(index)
-            errors.append(.invalid(place, family, "not configured on this cluster"))
+        for (index, family) in spec.ipFamilies.enumerated() where self.pool(of: family) == nil {
+            errors.append(.invalid(FieldPath("spec.ipFamilies").index(index), family, "not configured on this cluster"))
         }
-        guard errors.isEmpty else {
-            throw StatusError.invalid(GroupKind(group: "", kind: "Service"), service.metadata.name, errors)
-        }
-        if spec.ipFamilies.isEmpty { service.spec.ipFamilies = ["IPv4"] }
-        service.spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? "SingleStack"
+        return errors
     }
 }

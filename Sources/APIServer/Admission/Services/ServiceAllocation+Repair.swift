@@ -9,17 +9,19 @@ extension ServiceAllocation {
     /// Makes the ranges say exactly what services hold: before the first request is answered.
     func repair(from stored: StoredObjects) async throws {
         let held = try await self.held(stored)
-        try await self.addressAllocator.repair(held.addresses)
+        for pool in self.pools { try await pool.allocator.repair(held.addresses[pool.range.family] ?? []) }
         try await self.portAllocator.repair(held.ports)
     }
 
     /// Compares the ranges with the services again and again, until the task is cancelled.
     func keepRepaired(from stored: StoredObjects, logger: Logger) async {
-        var leaked = (addresses: LeakedNumbers(), ports: LeakedNumbers())
+        var leaked = (addresses: self.pools.map { _ in LeakedNumbers() }, ports: LeakedNumbers())
         while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {
             do {
                 let held = try await self.held(stored)
-                try await self.addressAllocator.repair(held.addresses, &leaked.addresses)
+                for (place, pool) in self.pools.enumerated() {
+                    try await pool.allocator.repair(held.addresses[pool.range.family] ?? [], &leaked.addresses[place])
+                }
                 try await self.portAllocator.repair(held.ports, &leaked.ports)
             } catch {
                 guard !Task.isCancelled else { return }
@@ -33,7 +35,7 @@ extension ServiceAllocation {
 
     private func held(_ stored: StoredObjects) async throws -> ServiceNumbers {
         try await stored.list(CoreV1.Service.self).map(self.numbers).reduce(into: ServiceNumbers()) { all, own in
-            all.addresses.formUnion(own.addresses)
+            for (family, indices) in own.addresses { all.addresses[family, default: []].formUnion(indices) }
             all.ports.formUnion(own.ports)
         }
     }

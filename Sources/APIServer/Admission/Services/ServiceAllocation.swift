@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
@@ -8,10 +9,16 @@ internal import Wire
 struct ServiceAllocation: AdmissionStep {
     static let none = "None"
 
-    let addresses: ClusterIPRange
+    /// The cluster IPs of one family.
+    struct Pool: Sendable {
+        let range: ClusterIPRange
+        let allocator: NumberAllocator
+    }
+
+    /// One or two; a service that names no family is of the first one's.
+    let pools: [Pool]
     /// The numbers that ports may have on the nodes.
     let ports: ClosedRange<Int>
-    let addressAllocator: NumberAllocator
     let portAllocator: NumberAllocator
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
@@ -19,7 +26,7 @@ struct ServiceAllocation: AdmissionStep {
         let old = attributes.old.map { CoreV1.Service(underlying: $0) }
         var service = CoreV1.Service(underlying: attributes.object)
         if let old { ServiceRetention.apply(to: &service, from: old) }
-        try await self.setAddress(&service, old: old, attributes: &attributes)
+        try await self.setAddresses(&service, old: old, attributes: &attributes)
         try await self.setNodePorts(&service, old: old, attributes: &attributes)
         try await self.setHealthCheckPort(&service, old: old, attributes: &attributes)
         attributes.object = service.underlying
@@ -38,8 +45,9 @@ struct ServiceAllocation: AdmissionStep {
 
     func numbers(of service: CoreV1.Service) -> ServiceNumbers {
         var numbers = ServiceNumbers()
-        if service.spec.type != "ExternalName", let index = self.addresses.index(of: service.spec.clusterIP) {
-            numbers.addresses.insert(index)
+        let addresses = service.spec.type == "ExternalName" ? [] : [service.spec.clusterIP] + service.spec.clusterIPs
+        for pool in self.pools {
+            numbers.addresses[pool.range.family] = Set(addresses.compactMap(pool.range.index(of:)))
         }
         for port in service.spec.ports.map(\.nodePort) + [service.spec.healthCheckNodePort]
         where self.ports.contains(Int(port)) {
@@ -52,7 +60,7 @@ struct ServiceAllocation: AdmissionStep {
         .invalid(GroupKind(group: "", kind: "Service"), service.metadata.name, [error])
     }
 
-    private func setAddress(
+    private func setAddresses(
         _ service: inout CoreV1.Service,
         old: CoreV1.Service?,
         attributes: inout AdmissionAttributes
@@ -64,54 +72,62 @@ struct ServiceAllocation: AdmissionStep {
             service.spec.ipFamilyPolicy = nil
             return
         }
-        if service.spec.clusterIP.isEmpty, let first = service.spec.clusterIPs.first { service.spec.clusterIP = first }
-        try Self.setFamilies(of: &service)
-        let wanted = service.spec.clusterIP
-        if wanted.isEmpty {
-            let index = try await self.freeAddress(isDryRun: attributes.isDryRun)
-            if !attributes.isDryRun { attributes.serviceNumbers.addresses.insert(index) }
-            service.spec.clusterIP = self.addresses.address(at: index)
-        } else if wanted != Self.none, old == nil || old?.spec.type == "ExternalName" {
-            // An address that is there may not change, which validation says.
-            try await self.takeAddress(wanted, service: service, attributes: &attributes)
+        if service.spec.clusterIPs.isEmpty, !service.spec.clusterIP.isEmpty {
+            service.spec.clusterIPs = [service.spec.clusterIP]
         }
-        if service.spec.clusterIPs.isEmpty { service.spec.clusterIPs = [service.spec.clusterIP] }
+        try self.setFamilies(of: &service, old: old?.spec)
+        guard service.spec.clusterIP != Self.none else { return }
+        // Addresses that are there may not change, which validation says.
+        let heldCount = old?.spec.clusterIPs.count ?? 0
+        guard old?.spec.clusterIP != Self.none, service.spec.ipFamilies.count > heldCount else { return }
+        var asked = service
+        asked.spec.clusterIPs += service.spec.ipFamilies.dropFirst(service.spec.clusterIPs.count).map { _ in "" }
+        service.spec.clusterIPs = asked.spec.clusterIPs
+        for (place, family) in service.spec.ipFamilies.enumerated().dropFirst(heldCount) {
+            guard let pool = self.pool(of: family) else { continue }
+            let index = try await self.take(place, of: asked, from: pool, isDryRun: attributes.isDryRun)
+            if !attributes.isDryRun { attributes.serviceNumbers.addresses[pool.range.family] = [index] }
+            if asked.spec.clusterIPs[place].isEmpty { service.spec.clusterIPs[place] = pool.range.address(at: index) }
+        }
+        service.spec.clusterIP = service.spec.clusterIPs[0]
     }
 
-    private func freeAddress(isDryRun: Bool) async throws -> Int {
-        do {
-            return try await self.addressAllocator.allocate(isDryRun: isDryRun)
-        } catch NumberAllocator.Failure.exhausted {
-            throw StatusError.internalError("failed to allocate a serviceIP: range is full")
-        }
-    }
+    func pool(of family: String) -> Pool? { self.pools.first { $0.range.family.rawValue == family } }
 
-    private func takeAddress(
-        _ wanted: String,
-        service: CoreV1.Service,
-        attributes: inout AdmissionAttributes
-    ) async throws {
-        let shown = BadValue.raw("[]string{\"\(wanted)\"}")
+    /// Takes the address at a place of the service's `clusterIPs`, or a free one if that is empty.
+    private func take(_ place: Int, of service: CoreV1.Service, from pool: Pool, isDryRun: Bool) async throws -> Int {
+        let wanted = service.spec.clusterIPs[place]
         func refuse(_ cause: String) -> StatusError {
-            Self.invalid(service, .invalid("spec.clusterIPs", shown, "failed to allocate IP \(wanted): \(cause)"))
-        }
-        guard let index = self.addresses.index(of: wanted) else {
-            throw refuse(
-                "the provided IP (\(wanted)) is not in the valid range. "
-                    + "The range of valid IPs is \(self.addresses.text)"
+            let shown = BadValue.raw(GoSyntax.list(service.spec.clusterIPs))
+            return Self.invalid(
+                service,
+                .invalid("spec.clusterIPs", shown, "failed to allocate IP \(wanted): \(cause)")
             )
         }
         do {
-            try await self.addressAllocator.allocate(index, isDryRun: attributes.isDryRun)
+            if wanted.isEmpty { return try await pool.allocator.allocate(isDryRun: isDryRun) }
+            guard let index = pool.range.index(of: wanted) else {
+                throw refuse(
+                    "the provided IP (\(wanted)) is not in the valid range. "
+                        + "The range of valid IPs is \(pool.range.text)"
+                )
+            }
+            try await pool.allocator.allocate(index, isDryRun: isDryRun)
+            return index
+        } catch NumberAllocator.Failure.exhausted {
+            throw StatusError.internalError("failed to allocate a serviceIP: range is full")
         } catch NumberAllocator.Failure.taken {
             throw refuse("provided IP is already allocated")
         }
-        if !attributes.isDryRun { attributes.serviceNumbers.addresses.insert(index) }
     }
 
     /// A number that cannot be given back now is found leaked later.
     private func giveBack(_ numbers: ServiceNumbers) async {
-        for index in numbers.addresses.sorted() { try? await self.addressAllocator.release(index) }
+        for pool in self.pools {
+            for index in numbers.addresses[pool.range.family]?.sorted() ?? [] {
+                try? await pool.allocator.release(index)
+            }
+        }
         for index in numbers.ports.sorted() { try? await self.portAllocator.release(index) }
     }
 }

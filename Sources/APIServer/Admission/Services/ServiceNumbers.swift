@@ -1,13 +1,16 @@
+internal import Core
+
 /// The numbers that a service holds, as places in their ranges.
 struct ServiceNumbers: Hashable, Sendable {
-    var addresses: Set<Int> = []
+    /// The places of cluster IPs in the range of their family.
+    var addresses: [IPFamily: Set<Int>] = [:]
     /// Node ports, and the port that tells load balancers of the service's health.
     var ports: Set<Int> = []
 
     func subtracting(_ other: ServiceNumbers) -> ServiceNumbers {
-        ServiceNumbers(
-            addresses: self.addresses.subtracting(other.addresses),
-            ports: self.ports.subtracting(other.ports)
-        )
+        var rest = self
+        for (family, indices) in other.addresses { rest.addresses[family]?.subtract(indices) }
+        rest.ports.subtract(other.ports)
+        return rest
     }
 }

@@ -15,9 +15,9 @@ enum ServiceRetention {
     }
 
     private static func keepAddress(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
-        if spec.type != "ExternalName", old.type != "ExternalName", spec.clusterIP.isEmpty {
-            spec.clusterIP = old.clusterIP
-            spec.clusterIPs = old.clusterIPs
+        if spec.type != "ExternalName", old.type != "ExternalName" {
+            if spec.clusterIP.isEmpty { spec.clusterIP = old.clusterIP }
+            if spec.clusterIPs.isEmpty { spec.clusterIPs = old.clusterIPs }
         }
         // Who knows only the first address changes only that.
         if spec.clusterIP != old.clusterIP, spec.clusterIPs == old.clusterIPs { spec.clusterIPs = [spec.clusterIP] }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
@@ -80,7 +81,7 @@ struct ServerAnnouncement: Sendable {
             $0.metadata.name = Self.name
             $0.metadata.namespace = Self.namespace
             $0.metadata.labels = ["kubernetes.io/service-name": Self.name]
-            $0.addressType = "IPv4"
+            $0.addressType = (IPAddress(self.address)?.family ?? .ipv4).rawValue
             $0.endpoints = addresses.map { address in
                 DiscoveryV1.Endpoint {
                     $0.addresses = [address]

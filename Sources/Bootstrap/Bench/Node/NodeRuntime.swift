@@ -38,7 +38,7 @@ final class NodeRuntime {
         let network = try NetworkTemplate.bridge(
             name: "bench-\(program.rawValue)",
             bridge: Self.bridge(program),
-            podCIDR: program == .martlet ? "10.251.0.0/24" : "10.252.0.0/24",
+            podCIDRs: [program == .martlet ? "10.251.0.0/24" : "10.252.0.0/24"],
             dataDirectory: self.directory + "/ipam"
         )
         try Files.write(network, to: self.directory + "/cni/10-bench.conflist")

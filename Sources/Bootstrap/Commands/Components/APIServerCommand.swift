@@ -153,12 +153,13 @@ struct APIServerKubeletFlags: ParsableArguments {
 
 /// The kube-apiserver flags for the cluster IP and NodePort ranges.
 struct APIServerServiceFlags: ParsableArguments {
-    @Option(help: "CIDR range for Service cluster IPs.") var serviceClusterIpRange = "10.96.0.0/12"
+    @Option(help: "CIDR ranges for Service cluster IPs: one per IP family, separated by a comma.")
+    var serviceClusterIpRange = "10.96.0.0/12"
     @Option(help: "NodePort range, as 30000-32767 or 30000+100.")
     var serviceNodePortRange = "30000-32767"
 
     func apply(to configuration: inout APIServer.Configuration) throws {
-        configuration.serviceCIDR = self.serviceClusterIpRange
+        configuration.serviceCIDRs = self.serviceClusterIpRange.split(separator: ",").map(String.init)
         guard let ports = Self.ports(self.serviceNodePortRange) else {
             let text = "--service-node-port-range: \"\(self.serviceNodePortRange)\" is not a port range"
             throw BootstrapError(.badOption, text)

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Controllers
+internal import Core
 internal import Identity
 internal import KubernetesClient
 
@@ -12,7 +13,8 @@ struct ControllerManagerCommand: AsyncParsableCommand {
 
     @OptionGroup var clientFlags: ClientFlags
     @Option(help: "Root CA bundle with which pods verify the API server.") var rootCaFile: String
-    @Option(help: "CIDR range for pod IPs.") var clusterCidr = "10.244.0.0/16"
+    @Option(help: "CIDR ranges for pod IPs: one per IP family, separated by a comma.")
+    var clusterCidr = "10.244.0.0/16"
     @Option(help: "CA certificate for signing CertificateSigningRequests.") var clusterSigningCertFile: String?
     @Option(help: "Private key for --cluster-signing-cert-file.") var clusterSigningKeyFile: String?
     @OptionGroup var nodeFlags: NodeLifecycleFlags
@@ -35,7 +37,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
         configuration.features = try self.features.gates()
-        configuration.clusterCIDR = self.clusterCidr
+        configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
         try self.nodeFlags.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
             configuration.signingAuthority = try CertificateAuthority(

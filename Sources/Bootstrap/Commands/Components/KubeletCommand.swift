@@ -17,7 +17,7 @@ struct KubeletCommand: AsyncParsableCommand {
     @Option(help: "CRI socket of the container runtime.") var containerRuntimeEndpoint =
         "unix:///run/martlet/runtime.sock"
     @Option(help: "Node name; by default the hostname.") var hostnameOverride: String?
-    @Option(help: "The node's IP address.") var nodeIp: String?
+    @Option(help: "The node's IP addresses: one per IP family, separated by a comma.") var nodeIp: String?
     @Option(help: "The kubelet's root directory, which holds pod volumes.") var rootDir = "/var/lib/martlet/kubelet"
     @Option(help: "Path of the static pod manifests.") var podManifestPath: String?
     @Option(help: "Cluster DNS server address for pods.") var clusterDns = "10.96.0.10"
@@ -27,7 +27,7 @@ struct KubeletCommand: AsyncParsableCommand {
     @Option(help: "Size above which a container log is rotated.") var containerLogMaxSize = "10Mi"
     @Option(help: "Number of log files to keep per container.") var containerLogMaxFiles = 5
     @Option(help: "The kubelet's port.") var port = 10250
-    @Option(help: "Listen address for --port.") var address = "0.0.0.0"
+    @Option(help: "Listen address for --port; by default all of the node's IP families.") var address: String?
     @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = false
     @OptionGroup(title: "Node") var node: KubeletNodeFlags
@@ -81,7 +81,7 @@ struct KubeletCommand: AsyncParsableCommand {
         let socket = self.containerRuntimeEndpoint
         var configuration = Kubelet.Configuration(
             nodeName: self.hostnameOverride ?? NodeAddress.hostName(),
-            nodeIPs: [self.nodeIp ?? NodeAddress.detect()],
+            nodeIPs: self.nodeIp?.split(separator: ",").map(String.init) ?? [NodeAddress.detect()],
             runtimeSocketPath: socket.hasPrefix("unix://") ? String(socket.dropFirst(7)) : socket
         )
         configuration.areNodeIPsDetected = self.nodeIp == nil
@@ -100,7 +100,7 @@ struct KubeletCommand: AsyncParsableCommand {
         configuration.logMaxFiles = self.containerLogMaxFiles
         configuration.filtersAllCalls = self.seccompDefault
         configuration.port = self.port
-        configuration.address = self.address
+        configuration.address = self.address ?? (configuration.nodeIPs.joined().contains(":") ? "::" : "0.0.0.0")
         try self.node.apply(to: &configuration)
         try self.cgroups.apply(to: &configuration)
         try self.access.apply(to: &configuration.access)

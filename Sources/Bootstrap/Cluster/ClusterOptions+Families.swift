@@ -1,0 +1,45 @@
+internal import Controllers
+package import Core
+
+/// The lists with one entry per IP family of the cluster, the primary family's first. None is empty.
+extension ClusterOptions {
+    /// The addresses of pods.
+    package var podRanges: [CIDR] { [self.podRange, self.secondPodRange].compactMap(\.self) }
+
+    /// The addresses of services.
+    package var serviceRanges: [CIDR] { [self.serviceRange, self.secondServiceRange].compactMap(\.self) }
+
+    /// The node's parts of the pods' addresses; the only node of a cluster has the first ones.
+    package var nodePodRanges: [CIDR] {
+        guard self.assignedPodRanges.isEmpty else { return self.assignedPodRanges }
+        return self.podRanges.map { $0.subnet(at: 0, prefixLength: $0.nodeMaskSize) ?? $0 }
+    }
+
+    /// The node's addresses. In a dual-stack cluster it may lack the second.
+    package var nodeAddresses: [IPAddress] { [IPAddress(self.nodeAddress), self.secondNodeAddress].compactMap(\.self) }
+
+    /// The addresses of the cluster's DNS service, which is single-stack as kubeadm's is.
+    package var dnsServiceAddresses: [IPAddress] { [self.serviceRange.address(at: 10)].compactMap(\.self) }
+
+    var families: [IPFamily] { self.podRanges.map(\.family) }
+
+    var hasIPv6: Bool { self.families.contains(.ipv6) }
+
+    /// The address to listen at for clients of all the cluster's families.
+    var anyAddress: String { self.hasIPv6 ? "::" : "0.0.0.0" }
+
+    /// The address with which packets of the second family leave the machine now.
+    var detectedSecondAddress: IPAddress? {
+        // A machine with a route but no address of its own would use one of the pods' bridge.
+        self.secondPodRange.flatMap { range in
+            NodeAddress.address(towards: NodeAddress.elsewhere(range.family)).flatMap { range.contains($0) ? nil : $0 }
+        }
+    }
+
+    /// The address of the primary family from which the machine reaches an API server; nil without a route.
+    func address(towards endpoint: ControlPlaneEndpoint) -> String? {
+        let family = self.podRange.family
+        let host = IPAddress(endpoint.host).flatMap { $0.family == family ? $0 : nil }
+        return NodeAddress.address(towards: host ?? NodeAddress.elsewhere(family))?.description
+    }
+}

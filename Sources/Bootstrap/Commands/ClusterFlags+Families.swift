@@ -1,0 +1,68 @@
+internal import Core
+internal import Linux
+
+extension ClusterFlags {
+    /// The options that hold the node's addresses and the cluster's ranges, of one IP family or of both.
+    /// - Parameter preferred: the families of a cluster whose own flags name none.
+    func addressOptions(preferring preferred: [IPFamily]?) throws -> ClusterOptions {
+        let given = try self.nodeIP.map { try FamilyList.addresses($0, flag: "--node-ip") }
+        let pods = try self.podCIDR.map { try FamilyList.ranges($0, flag: "--pod-cidr") }
+        let services = try self.serviceCIDR.map { try FamilyList.ranges($0, flag: "--service-cidr") }
+        let families =
+            (services ?? pods)?.map(\.family) ?? self.formerFamilies ?? preferred ?? given?.map(\.family)
+            ?? NodeAddress.families()
+        let podRanges = pods ?? families.compactMap { CIDR($0 == .ipv4 ? "10.244.0.0/16" : "fd00:10:244::/56") }
+        let serviceRanges = services ?? families.compactMap { CIDR($0 == .ipv4 ? "10.96.0.0/12" : "fd00:10:96::/112") }
+        try Self.check(podRanges: podRanges, serviceRanges: serviceRanges)
+        var options = ClusterOptions(
+            nodeName: (self.nodeName ?? NodeAddress.hostName()).lowercased(),
+            nodeAddress: "",
+            podRange: podRanges[0],
+            serviceRange: serviceRanges[0]
+        )
+        (options.secondPodRange, options.secondServiceRange) = (
+            podRanges.dropFirst().first, serviceRanges.dropFirst().first
+        )
+        for address in given ?? [] {
+            guard address.isGlobalUnicast else {
+                throw BootstrapError(.badOption, "--node-ip \(address) is unreachable from pods")
+            }
+            guard families.contains(address.family) else {
+                let ranges = FamilyList.text(serviceRanges)
+                throw BootstrapError(.badOption, "--node-ip \(address) is of no IP family of the cluster (\(ranges))")
+            }
+        }
+        let (primary, second) = (given?.first { $0.family == families[0] }, given?.first { $0.family != families[0] })
+        (options.isNodeAddressFixed, options.isSecondNodeAddressFixed) = (primary != nil, second != nil)
+        // A machine without a network is reached at the gateway of its pods.
+        options.nodeAddress = (primary ?? NodeAddress.detect(families[0]))?.description ?? options.podGateway
+        options.secondNodeAddress = second ?? options.detectedSecondAddress
+        return options
+    }
+
+    /// The families of a cluster that exists, which stay whatever networks its machine has by now.
+    private var formerFamilies: [IPFamily]? {
+        guard let marker = DirectoryMarker.read(in: self.dataDir), Files.exists("\(self.dataDir)/store") else {
+            return nil
+        }
+        let ranges = marker.flags["--service-cidr"].flatMap { try? FamilyList.ranges($0, flag: "") }
+        return ranges?.map(\.family) ?? [.ipv4]
+    }
+
+    private static func check(podRanges: [CIDR], serviceRanges: [CIDR]) throws {
+        guard podRanges.map(\.family) == serviceRanges.map(\.family) else {
+            let (pods, services) = (FamilyList.text(podRanges), FamilyList.text(serviceRanges))
+            throw BootstrapError(
+                .badOption,
+                "--pod-cidr \(pods) and --service-cidr \(services) must have the same IP families in the same order"
+            )
+        }
+        for range in podRanges where range.hostBits < 3 || range.prefixLength < 8 {
+            throw BootstrapError(.badOption, "--pod-cidr \(range) is not a CIDR of at least 8 addresses and /8 at most")
+        }
+        for range in serviceRanges where !(4...20).contains(range.hostBits) {
+            let (small, large) = (range.family.bits - 4, range.family.bits - 20)
+            throw BootstrapError(.badOption, "--service-cidr \(range) is not a CIDR of /\(large) to /\(small)")
+        }
+    }
+}
