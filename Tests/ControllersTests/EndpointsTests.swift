@@ -88,6 +88,40 @@ struct EndpointsTests {
         #expect(slices() == ["IPv6 fd00::2"])
     }
 
+    /// The nodes `a` and `b` are in zones of their names; each letter of `pods` is a pod on that node.
+    @Test(arguments: [
+        ("PreferClose", "aaab", 1, "aaab"), ("Auto", "aaab", 1, "aabb"), ("Auto", "aabb", 3, "aaab"),
+        ("Auto", "aab", 1, ""), ("Auto", "a", 1, ""), ("Disabled", "aabb", 1, ""),
+    ])
+    func hintsFollowZonesAndTheirProcessors(mode: String, pods: String, coresOfA: Int, expected: String) {
+        var simulation = self.simulation()
+        var service = self.service
+        if mode == "PreferClose" { service.spec.trafficDistribution = mode }
+        service.metadata.annotations["service.kubernetes.io/topology-mode"] = mode
+        simulation.create(service)
+        for (number, node) in pods.enumerated() {
+            var pod = self.pod("p\(number)")
+            pod.spec.nodeName = "\(node)"
+            simulation.create(pod)
+        }
+        simulation.run()
+        // The nodes come last, so that it is their watch that brings the hints.
+        for (name, cores) in [("a", coresOfA), ("b", 1)] {
+            simulation.create(CoreV1.Node { $0.metadata.name = name })
+            simulation.change(CoreV1.Node.self, ObjectKey(name: name)) { node in
+                node.metadata.labels["topology.kubernetes.io/zone"] = name
+                node.status.allocatable["cpu"] = Resource.Quantity { $0.string = "\(cores)" }
+                node.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+            }
+        }
+        simulation.settle()
+        let endpoints = simulation.world.list(DiscoveryV1.EndpointSlice.self).flatMap(\.endpoints)
+        #expect(endpoints.count == pods.count)
+        #expect(endpoints.flatMap { $0.hints?.forZones ?? [] }.map(\.name).sorted().joined() == expected)
+        let moved = endpoints.count { $0.hints != nil && $0.hints?.forZones.first?.name != $0.zone }
+        #expect(moved == zip(pods, expected).count { $0 != $1 })
+    }
+
     @Test func readinessMovesAddresses() throws {
         var simulation = self.simulation()
         simulation.create(self.service)

@@ -20,10 +20,7 @@ package struct EndpointSliceController: Controller {
     package init() {}
 
     package var watches: [Watch<ObjectKey>] {
-        ServiceWatches.all + [
-            .slices(managedBy: Self.managedBy),
-            .reading(CoreV1.Node.self),
-        ]
+        ServiceWatches.all + [.slices(managedBy: Self.managedBy)] + TopologyHints.watches
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
@@ -43,9 +40,10 @@ package struct EndpointSliceController: Controller {
             var zones: [String: String] = [:]
             for name in Set(endpoints.map(\.nodeName)) {
                 let node = world.get(CoreV1.Node.self, ObjectKey(name: name))
-                zones[name] = node?.metadata.labels["topology.kubernetes.io/zone"]
+                zones[name] = node?.metadata.labels[TopologyHints.zoneLabel]
             }
-            let plan = SlicePlan(service: service, addressType: family.rawValue, zones: zones)
+            let hints = TopologyHints.zones(of: endpoints, for: service, zones: zones, in: world)
+            let plan = SlicePlan(service: service, addressType: family.rawValue, zones: zones, hints: hints)
             writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.rawValue })
         }
         return Reconciliation(writes + present.filter { !types.contains($0.addressType) }.map { .delete($0) })

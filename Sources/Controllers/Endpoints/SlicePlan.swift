@@ -12,6 +12,8 @@ struct SlicePlan {
     let addressType: String
     /// The zones of nodes by their names.
     let zones: [String: String]
+    /// The zones that endpoints shall serve, by their pods' uids.
+    let hints: [String: String]
 
     /// The writes that turn the present slices into ones that say what `endpoints` says.
     func writes(for endpoints: [PodEndpoint], present: [DiscoveryV1.EndpointSlice]) -> [Write] {
@@ -89,6 +91,9 @@ struct SlicePlan {
             $0.hostname = endpoint.hostname
             $0.nodeName = endpoint.nodeName.nonEmpty
             $0.zone = self.zones[endpoint.nodeName]
+            $0.hints = self.hints[endpoint.target.uid].map { zone in
+                DiscoveryV1.EndpointHints { $0.forZones = [DiscoveryV1.ForZone { $0.name = zone }] }
+            }
             $0.targetRef = endpoint.target
         }
     }
