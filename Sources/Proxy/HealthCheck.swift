@@ -1,3 +1,6 @@
+internal import Core
+internal import KubernetesClient
+
 /// The health check response that tells a load balancer whether this node has endpoints of a Service with
 /// `externalTrafficPolicy: Local`.
 struct HealthCheck: Hashable, Sendable {
@@ -14,28 +17,29 @@ struct HealthCheck: Hashable, Sendable {
             // No new connections for pods that end.
             let endpoints = ports.flatMap(\.endpoints).filter { $0.isLocal && !$0.isEnding }
             checks[number] = HealthCheck(
-                namespace: first.namespace,
-                service: first.service,
-                localEndpoints: Set(endpoints.map(\.address)).count
+                namespace: first.owner.namespace,
+                service: first.owner.name,
+                // A pod has an address in each family.
+                localEndpoints: Dictionary(grouping: Set(endpoints.map(\.address)), by: \.family).values
+                    .map(\.count).max() ?? 0
             )
         }
         return checks
     }
 
-    /// The HTTP status, which is all that most balancers look at.
-    var status: Int { self.localEndpoints > 0 ? 200 : 503 }
-
-    /// The details, as kube-proxy writes them.
-    var text: String {
-        """
-        {
-        \t"service": {
-        \t\t"namespace": "\(self.namespace)",
-        \t\t"name": "\(self.service)"
-        \t},
-        \t"localEndpoints": \(self.localEndpoints),
-        \t"serviceProxyHealthy": true
-        }
-        """
+    /// The answer, as kube-proxy gives it; its status is all that most balancers look at.
+    func answer(isProxyHealthy: Bool) -> HealthCheckServers.Answer {
+        let text = """
+            {
+            \t"service": {
+            \t\t"namespace": "\(self.namespace)",
+            \t\t"name": "\(self.service)"
+            \t},
+            \t"localEndpoints": \(self.localEndpoints),
+            \t"serviceProxyHealthy": \(isProxyHealthy)
+            }
+            """
+        let status = self.localEndpoints > 0 && isProxyHealthy ? 200 : 503
+        return .init(status: status, contentType: "application/json", text: text, weight: self.localEndpoints)
     }
 }

@@ -9,27 +9,43 @@ internal import Transport
 ///
 /// State: `Mutex`; servers run as children of `run`.
 final class HealthCheckServers: Sendable {
+    /// The answer to a request.
+    struct Answer: Hashable {
+        static let notFound = Answer(status: 404, text: "404 page not found\n")
+
+        var status = 200
+        var contentType = "text/plain; charset=utf-8"
+        var text: String
+        /// The value of `X-Load-Balancing-Endpoint-Weight`.
+        var weight: Int?
+    }
+
     private struct State {
         var checks: [UInt16: HealthCheck] = [:]
         /// The stop signals of the running servers, by port.
         var ends: [UInt16: AsyncStream<Void>.Continuation] = [:]
     }
 
-    /// The retry delay when a port is in use.
-    private static let retryDelay = Duration.seconds(5)
+    /// The initial and maximum backoff when a port is in use.
+    private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(60))
 
+    private let host: String
+    private let isProxyHealthy: @Sendable () -> Bool
     private let logger: Logger
     private let clock: any WallClock
     private let state = Mutex(State())
     private let bell = Doorbell()
 
-    init(clock: any WallClock, logger: Logger) {
+    init(host: String, clock: any WallClock, logger: Logger, isProxyHealthy: @escaping @Sendable () -> Bool) {
+        self.host = host
+        self.isProxyHealthy = isProxyHealthy
         self.logger = logger
         self.clock = clock
     }
 
     /// Makes these the answers, and their ports those that are open.
     func update(_ checks: [UInt16: HealthCheck]) {
+        guard self.state.withLock({ $0.checks != checks }) else { return }
         let ends = self.state.withLock { state in
             state.checks = checks
             return state.ends.filter { checks[$0.key] == nil }.map(\.value)
@@ -64,7 +80,11 @@ final class HealthCheckServers: Sendable {
     private func serve(_ port: UInt16, until end: AsyncStream<Void>) async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in end {} }
-            group.addTask { await self.serve(port) }
+            group.addTask {
+                await self.serve(port) { _ in
+                    self.state.withLock { $0.checks[port] }?.answer(isProxyHealthy: self.isProxyHealthy())
+                }
+            }
             await group.next()
             group.cancelAll()
         }
@@ -73,37 +93,42 @@ final class HealthCheckServers: Sendable {
         self.bell.ring()
     }
 
-    private func serve(_ port: UInt16) async {
+    /// Answers by the request's path until cancelled, and waits for a port that is in use.
+    func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> Answer?) async {
+        var delay = Self.retryDelay.first
         while !Task.isCancelled {
             do {
                 let server = try HTTPServer(
-                    addresses: [.tcp(host: "0.0.0.0", port: Int(port))],
+                    addresses: [.tcp(host: host ?? self.host, port: Int(port))],
                     logger: self.logger,
-                    handler: Handler { self.state.withLock { $0.checks[port] } }
+                    handler: Handler(answer: answer)
                 )
                 try await server.run()
             } catch {
                 guard !Task.isCancelled else { return }
                 self.logger.warning(
-                    "failed to serve healthCheckNodePort",
+                    "failed to serve health checks",
                     metadata: ["port": "\(port)", "error": "\(error)"]
                 )
-                try? await self.clock.sleep(for: Self.retryDelay)
+                try? await self.clock.sleep(for: delay)
+                delay = min(delay * 2, Self.retryDelay.last)
             }
         }
     }
 
     private struct Handler: HTTPHandler {
-        let check: @Sendable () -> HealthCheck?
+        let answer: @Sendable (String) -> Answer?
 
         func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-            guard let check = self.check() else { return response.reset() }
-            let headers: HTTPHeaders = [
-                "content-type": "application/json", "content-length": "\(check.text.utf8.count)",
-                "x-content-type-options": "nosniff", "x-load-balancing-endpoint-weight": "\(check.localEndpoints)",
+            let path = String(request.head.path.prefix { $0 != "?" })
+            guard let answer = self.answer(path) else { return response.reset() }
+            var headers: HTTPHeaders = [
+                "content-type": answer.contentType, "content-length": "\(answer.text.utf8.count)",
+                "x-content-type-options": "nosniff",
             ]
+            if let weight = answer.weight { headers.set("x-load-balancing-endpoint-weight", "\(weight)") }
             do {
-                try await response.respond(status: check.status, headers: headers, body: ByteBuffer(string: check.text))
+                try await response.respond(status: answer.status, headers: headers, body: .init(string: answer.text))
             } catch {
                 response.reset()
             }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Glibc
 
 /// The kernel settings that services need: forwarding, and node ports at 127.0.0.1.
@@ -33,8 +34,8 @@ package enum KernelSettings {
 
     /// Tries to enable bridge netfilter if the kernel has the setting; returns true if bridged packets pass through
     /// nftables.
-    static func filterBridges() -> Bool {
-        Self.enable(Self.bridges)
+    static func filterBridges(for family: IPFamily = .ipv4) -> Bool {
+        Self.enable(family == .ipv4 ? Self.bridges : Self.bridgesIPv6)
     }
 
     /// Tries the same for IPv6, by whose link-local addresses pods could go around NetworkPolicies.

@@ -1,69 +1,127 @@
-internal import Core
 internal import Glibc
 internal import Linux
 
 /// The table that stands in the kernel, which others may change. Confined to the task that keeps it.
 package struct KernelTable {
-    /// Of `nf_tables_msg_types` in `linux/netfilter/nf_tables.h`.
-    private enum Request: UInt16 {
-        case tables = 1
-        case chains = 4
-        case rules = 7
-        case elements = 13
-        case generation = 16
-    }
-
-    /// The ruleset's generation in which the table was looked at, and what it was then.
-    private struct Look {
-        var generation: UInt32
-        var content: Int
-    }
+    /// So many bulk elements may be read back for each `look`, on average: a dump takes the kernel quadratic time.
+    private static let elementsPerLook = 10_000
 
     private let nft: NftClient
+    private var channel: Netlink.Channel?
     private var table: NftTable?
-    private var lastLook: Look?
+    /// The table's text (chains, rules, all elements but bulk ones) as one number, read back after it was written.
+    private var content: Int?
+    /// The sum of the hash values of the bulk elements that were written, and their number.
+    private var bulk = (checksum: 0, count: 0)
+    /// The last generation of the ruleset in which the table was whole.
+    private var verified: UInt32?
+    private var looksSinceDump = 0
 
     /// Nothing is known of the kernel's table yet.
     package init(_ nft: NftClient) {
         self.nft = nft
     }
 
+    /// False if the next `put` replaces the table, and so needs all bulk elements rather than their changes.
+    var isKnown: Bool { self.table != nil }
+
     /// Makes the kernel's table what `table` says, in one transaction. What is there is replaced whole unless it is
     /// known, save for what rules have put into sets.
     package mutating func put(_ table: NftTable) async throws {
-        let script =
-            if let known = self.table {
-                table.updateScript(from: known)
-            } else {
-                table.replacementScript() + Self.memories(of: table)
-            }
-        guard let script else { return }
-        // Until the end nobody knows: after a failure the next transaction replaces the table whole.
-        self.forget()
+        try await self.put(table, elements: NftBatch())
+    }
+
+    /// The same with bulk elements, which change in one transaction. The chains that they lead to are added before it,
+    /// and removed after it, so that no packet meets half a change.
+    mutating func put(_ table: NftTable, elements: NftBatch) async throws {
+        guard table != self.table || !elements.isEmpty else { return }
         await TransactionQueue.shared.enter()
         do {
-            try await self.commit(script, leadingTo: table)
+            if let known = self.table {
+                try await self.update(from: known, to: table, elements: elements)
+            } else {
+                try await self.replace(with: table, elements: elements)
+            }
         } catch {
+            self.table = nil
             await TransactionQueue.shared.leave()
             throw error
         }
         await TransactionQueue.shared.leave()
     }
 
-    private mutating func commit(_ script: String, leadingTo table: NftTable) async throws {
-        let before = try Self.generation()
-        try await self.nft.apply(script)
+    private mutating func update(from known: NftTable, to table: NftTable, elements: NftBatch) async throws {
+        let isNewText = table != known
+        // What is read back afterwards would pass for ours, whatever others have done to it before.
+        if isNewText, try !self.isUntouched(), try Self.content(of: known) != self.content { self.content = nil }
+        let staged = isNewText && !elements.isEmpty ? table.keepingLeftovers(of: known) : table
+        let start = try self.generation()
+        if isNewText, let script = staged.updateScript(from: known) { try await self.apply(script) }
+        if !elements.isEmpty { try self.apply(elements, to: table, flushing: []) }
+        if isNewText, let script = table.updateScript(from: staged) { try await self.apply(script) }
         self.table = table
+        if isNewText, self.content != nil { try self.readBack(table, since: start) }
+    }
+
+    private mutating func replace(with table: NftTable, elements: NftBatch) async throws {
+        let start = try self.generation()
+        var isDone = false
+        if table.collections.values.contains(where: { $0.isBulk || $0.isDynamic }), try Self.exists(table) {
+            // It fails if a chain or set of one of our names is of another type.
+            isDone = (try? await self.takeOver(table, elements: elements)) != nil
+        }
+        if !isDone {
+            try await self.apply(table.replacementScript())
+            self.bulk = (0, 0)
+            if !elements.isEmpty { try self.apply(elements, to: table, flushing: []) }
+        }
+        (self.table, self.verified) = (table, start)
+        try self.readBack(table, since: start)
+    }
+
+    /// Replaces a table in place, so that it serves without a gap, and clients keep to their endpoints.
+    private mutating func takeOver(_ table: NftTable, elements: NftBatch) async throws {
+        var found = table
+        // NFTA_CHAIN_NAME and NFTA_SET_NAME; the names of anonymous sets begin with underscores.
+        for name in try NftRequest.chains.objects(of: table).compactMap({ $0.text(3) }) where table.chains[name] == nil
+        {
+            found.chains[name] = .init()
+        }
+        for set in try NftRequest.sets.objects(of: table) {
+            guard let name = set.text(2), !name.hasPrefix("__"), table.collections[name] == nil else { continue }
+            // NFTA_SET_DATA_TYPE.
+            found.collections[name] = set.value(6) == nil ? .init(setOf: "") : .init(mapOf: "")
+        }
+        try await self.apply(table.takeoverScript())
+        self.bulk = (0, 0)
+        try self.apply(elements, to: table, flushing: table.bulkCollections)
+        if let script = table.updateScript(from: found) { try await self.apply(script) }
+    }
+
+    private mutating func apply(_ script: String) async throws {
+        let before = try self.generation()
+        try await self.nft.apply(script)
+        TransactionQueue.shared.record(from: before, to: try self.generation())
+    }
+
+    private mutating func apply(_ elements: NftBatch, to table: NftTable, flushing flushed: [String]) throws {
+        let messages = elements.messages(for: table, flushing: flushed)
+        let before = try self.generation()
+        try self.submit(messages)
+        TransactionQueue.shared.record(from: before, to: try self.generation())
+        self.bulk.checksum &+= elements.checksum
+        self.bulk.count += elements.additions.count - elements.removals.count
+    }
+
+    private mutating func readBack(_ table: NftTable, since start: UInt32) throws {
         let content = try Self.content(of: table)
-        let after = try Self.generation()
-        // Where another transaction came between, what was seen may be its work.
-        guard after == before &+ 1, let content else { return }
-        self.lastLook = Look(generation: after, content: content)
+        // Where a stranger's transaction came between, what was seen may be its work.
+        self.content = TransactionQueue.shared.areOwn(from: start, to: try self.generation()) ? content : nil
     }
 
     /// True if the kernel has a table of that name and family.
     static func exists(_ table: NftTable) throws(SyscallError) -> Bool {
-        try Self.ask(.tables, in: table.family).contains { $0.text(1) == table.name }
+        try !NftRequest.tables.objects(of: table).isEmpty
     }
 
     /// The result of checking the kernel's table.
@@ -76,40 +134,59 @@ package struct KernelTable {
         case unknown
     }
 
-    /// Compares the kernel's table with what was put. While nobody changes any table, this is one question to the
-    /// kernel.
+    /// Compares the kernel's table with what was put; unless it is whole, the next `put` replaces it. While no other
+    /// process changes any table, this is one question to the kernel.
     package mutating func look() throws -> Finding {
-        guard let table = self.table, let look = self.lastLook else {
-            self.forget()
-            return .unknown
+        let finding = try self.compare()
+        if finding != .whole { self.table = nil }
+        return finding
+    }
+
+    private mutating func compare() throws -> Finding {
+        guard let table = self.table, let content = self.content else { return .unknown }
+        self.looksSinceDump += 1
+        guard try !self.isUntouched() else { return .whole }
+        let generation = try self.generation()
+        guard try Self.content(of: table) == content else { return .changed }
+        guard self.bulk.count / Self.elementsPerLook < self.looksSinceDump else { return .whole }
+        self.looksSinceDump = 0
+        var checksum = 0
+        for name in table.bulkCollections {
+            try NftRequest.scanElements(of: name, in: table) { checksum &+= NftElement($0, of: name).hashValue }
         }
-        let generation = try Self.generation()
-        guard generation != look.generation else { return .whole }
-        guard try Self.content(of: table) == look.content else {
-            self.forget()
-            return .changed
-        }
-        self.lastLook?.generation = generation
+        guard checksum == self.bulk.checksum else { return .changed }
+        self.verified = generation
         return .whole
     }
 
-    /// Forgets what is known, so that the next `put` replaces the table whole.
-    private mutating func forget() {
-        (self.table, self.lastLook) = (nil, nil)
+    /// True if all transactions since the table was last whole were this process's.
+    private mutating func isUntouched() throws(SyscallError) -> Bool {
+        let generation = try self.generation()
+        guard let verified = self.verified, TransactionQueue.shared.areOwn(from: verified, to: generation) else {
+            return false
+        }
+        self.verified = generation
+        return true
     }
 
     /// The ruleset's generation: a number that grows with every transaction, whoever makes it.
-    private static func generation() throws(SyscallError) -> UInt32 {
-        let answers = try Self.ask(.generation, isDump: false)
+    private mutating func generation() throws(SyscallError) -> UInt32 {
+        let answers = try self.submit(Netlink.message(type: NftRequest.generation.type, body: [0, 0, 0, 0]))
         // NFTA_GEN_ID, in network order as all numbers of nftables.
-        guard let id = answers.first?.first(where: { $0.type == 1 })?.value, id.count == 4 else {
+        guard let id = answers.first.flatMap({ NetlinkAttributes($0.dropFirst(4)).value(1) }), id.count == 4 else {
             throw SyscallError(call: "recv", object: "nftables generation", errno: EPROTO)
         }
         return id.reduce(0) { $0 << 8 | UInt32($1) }
     }
 
-    /// The table with its chains, rules and elements as one number; nil when some of it is gone.
-    private static func content(of table: NftTable) throws(SyscallError) -> Int? {
+    @discardableResult
+    private mutating func submit(_ messages: [UInt8]) throws(SyscallError) -> [ArraySlice<UInt8>] {
+        if self.channel == nil { self.channel = try Netlink.Channel(.netfilter) }
+        return try self.channel?.submit(messages) ?? []
+    }
+
+    /// The table with its chains, its rules and the elements that `nft` wrote, as one number.
+    private static func content(of table: NftTable) throws(SyscallError) -> Int {
         var sum = 0
         func add(_ bytes: ArraySlice<UInt8>) {
             var hasher = Hasher()
@@ -117,68 +194,16 @@ package struct KernelTable {
             // A sum: the kernel tells the elements of a set in any order.
             sum &+= hasher.finalize()
         }
-        do throws(SyscallError) {
-            // Of these two the first attribute is the table's name.
-            for request in [Request.tables, .chains] {
-                for object in try Self.ask(request, in: table.family) where object.text(1) == table.name {
-                    add(object.bytes)
-                }
-            }
-            for rule in try Self.ask(.rules, in: table.family, table.name) { add(rule.bytes) }
-            for name in table.collections.filter({ !$0.value.isDynamic }).keys.sorted() {
-                for part in try Self.ask(.elements, in: table.family, table.name, name) {
-                    // NFTA_SET_ELEM_LIST_ELEMENTS: how many there are in one part is the kernel's choice.
-                    for list in part where list.type == 3 {
-                        for element in NetlinkAttributes(list.value) { add(element.value) }
-                    }
-                }
-            }
-            return sum
-        } catch {
-            if error.isNotFound { return nil }
-            throw error
+        for object in try NftRequest.tables.objects(of: table) + NftRequest.rules.objects(of: table) {
+            add(object.bytes)
         }
-    }
-
-    /// The commands that put back what rules have put into the sets of a table that is replaced: when a proxy starts
-    /// anew, clients keep to their endpoints.
-    private static func memories(of table: NftTable) -> String {
-        table.collections.filter(\.value.isDynamic).keys.sorted().map { name in
-            // A set that is not there yet has none.
-            let parts = (try? Self.ask(.elements, in: table.family, table.name, name)) ?? []
-            let lists = parts.flatMap { part in part.filter { $0.type == 3 } }
-            let elements = lists.flatMap { list in NetlinkAttributes(list.value).compactMap { Self.client($0.value) } }
-            guard !elements.isEmpty else { return "" }
-            return
-                "add element \(table.family.rawValue) \(table.name) \(name) { \(elements.joined(separator: ", ")) }\n"
-        }.joined()
-    }
-
-    /// An address that a set holds for some time yet, in nft's words.
-    private static func client(_ element: ArraySlice<UInt8>) -> String? {
-        func value(_ type: UInt16) -> ArraySlice<UInt8>? {
-            NetlinkAttributes(element).first { $0.type == type }?.value
+        for chain in try NftRequest.chains.objects(of: table) {
+            // NFTA_CHAIN_USE counts the elements that lead to it.
+            for attribute in chain where attribute.type != 6 { add(attribute.value) }
         }
-        func seconds(_ type: UInt16) -> UInt64 { (value(type) ?? []).reduce(0) { $0 << 8 | UInt64($1) } / 1000 }
-        // NFTA_SET_ELEM_KEY with NFTA_DATA_VALUE in it, NFTA_SET_ELEM_TIMEOUT and _EXPIRATION.
-        guard let bytes = value(1).flatMap({ key in NetlinkAttributes(key).first { $0.type == 1 }?.value }),
-            let address = IPAddress(bytes: Array(bytes)), address.isIPv4, seconds(5) > 0
-        else { return nil }
-        return "\(address) timeout \(seconds(4))s expires \(seconds(5))s"
-    }
-
-    /// - Parameter names: the first attributes: the table's name, then that of what is in it.
-    private static func ask(
-        _ request: Request,
-        in family: NftTable.Family = .ip,
-        isDump: Bool = true,
-        _ names: String...
-    ) throws(SyscallError) -> [NetlinkAttributes] {
-        // `struct nfgenmsg`; NFNL_SUBSYS_NFTABLES is in the upper byte of the type.
-        let attributes = names.enumerated().flatMap { Netlink.attribute(UInt16($0.offset + 1), $0.element) }
-        // NFPROTO_INET is 1.
-        let body = [family == .ip ? UInt8(AF_INET) : 1, 0, 0, 0] + attributes
-        return try Netlink.ask(.netfilter, type: 10 << 8 | request.rawValue, isDump: isDump, body)
-            .map { NetlinkAttributes($0.dropFirst(4)) }
+        for (name, collection) in table.collections where !collection.isDynamic && !collection.isBulk {
+            try NftRequest.scanElements(of: name, in: table, visit: add)
+        }
+        return sum
     }
 }

@@ -20,10 +20,9 @@ package struct NftClient: Sendable {
         try await self.apply("add table \(family.rawValue) \(name)\ndelete table \(family.rawValue) \(name)\n")
     }
 
-    /// The names of the kernel's IPv4 tables, whoever made them.
+    /// The names of the kernel's tables of all families, whoever made them.
     package func tables() async throws -> [String] {
-        let prefix = "table ip "
-        return try await self.program.output(["list", "tables"]).split(separator: "\n").filter { $0.hasPrefix(prefix) }
-            .map { String($0.dropFirst(prefix.count)) }
+        try await self.program.output(["list", "tables"]).split(separator: "\n")
+            .compactMap { $0.split(separator: " ").dropFirst(2).first.map(String.init) }
     }
 }

@@ -7,6 +7,13 @@ extension NftTable {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    /// The transaction that puts this table's rules in the place of those in the kernel. Bulk and dynamic elements
+    /// stay, as do chains and collections of other names.
+    func takeoverScript() -> String {
+        let lines = self.changes(from: NftTable(name: self.name), isTakeover: true)
+        return (["add table \(self.family.rawValue) \(self.name)"] + lines).joined(separator: "\n") + "\n"
+    }
+
     /// The transaction that turns `previous`, which stands in the kernel, into this table; nil when they are equal.
     package func updateScript(from previous: NftTable) -> String? {
         let lines = self.changes(from: previous)
@@ -14,7 +21,7 @@ extension NftTable {
     }
 
     /// The commands of a transaction, ordered so that nothing refers to what is not there (yet or any more).
-    private func changes(from previous: NftTable) -> [String] {
+    private func changes(from previous: NftTable, isTakeover: Bool = false) -> [String] {
         var lines: [String] = []
         let table = "\(self.family.rawValue) \(self.name)"
         for (name, chain) in self.chains.sorted(by: { $0.key < $1.key }) where previous.chains[name] == nil {
@@ -23,7 +30,11 @@ extension NftTable {
         for (name, collection) in self.collections.sorted(by: { $0.key < $1.key })
         where previous.collections[name] == nil {
             let flags = collection.isDynamic ? " flags dynamic,timeout;" : ""
-            lines.append("add \(collection.kind) \(table) \(name) { type \(collection.type);\(flags) }")
+            let type = collection.type.hasPrefix("typeof ") ? collection.type : "type \(collection.type)"
+            lines.append("add \(collection.kind) \(table) \(name) { \(type);\(flags) }")
+            if isTakeover, !collection.isDynamic, !collection.isBulk {
+                lines.append("flush \(collection.kind) \(table) \(name)")
+            }
         }
         for (name, collection) in self.collections.sorted(by: { $0.key < $1.key }) {
             let old = previous.collections[name]?.elements ?? [:]
@@ -31,8 +42,8 @@ extension NftTable {
         }
         for (name, chain) in self.chains.sorted(by: { $0.key < $1.key }) {
             let old = previous.chains[name]
-            guard old?.rules ?? [] != chain.rules else { continue }
-            if old != nil { lines.append("flush chain \(table) \(name)") }
+            guard isTakeover || old?.rules ?? [] != chain.rules else { continue }
+            if isTakeover || old != nil { lines.append("flush chain \(table) \(name)") }
             lines += chain.rules.map { "add rule \(table) \(name) \($0)" }
         }
         let gone = previous.chains.keys.filter { self.chains[$0] == nil }.sorted()

@@ -16,7 +16,7 @@ package struct NftTable: Hashable, Sendable {
 
     /// A set, or a map when its elements have values.
     package struct Collection: Hashable, Sendable {
-        /// `ipv4_addr . inet_proto . inet_service`, for a map with `: verdict` behind it.
+        /// `ipv4_addr . inet_proto . inet_service`, for a map with `: verdict` behind it; or `typeof` with expressions.
         package var type: String
         /// Keys with their values; the values of a set are empty.
         package var elements: [String: String]
@@ -25,6 +25,8 @@ package struct NftTable: Hashable, Sendable {
         /// True for a dynamic set, which rules fill from the packet path: its elements time out and belong to the
         /// kernel alone.
         package var isDynamic = false
+        /// True if the elements are not here, but come in an `NftBatch`.
+        var isBulk = false
 
         /// Makes a set of elements.
         package init(setOf type: String, _ elements: Set<String> = []) {
@@ -68,5 +70,16 @@ package struct NftTable: Hashable, Sendable {
     package init(name: String, family: Family = .ip) {
         self.name = name
         self.family = family
+    }
+
+    /// The names of the collections whose elements come in an `NftBatch`.
+    var bulkCollections: [String] { self.collections.filter(\.value.isBulk).keys.sorted() }
+
+    /// This table with the chains and collections that only `previous` has.
+    func keepingLeftovers(of previous: NftTable) -> NftTable {
+        var table = self
+        table.chains.merge(previous.chains) { own, _ in own }
+        table.collections.merge(previous.collections) { own, _ in own }
+        return table
     }
 }

@@ -1,23 +1,31 @@
+package import Core
 package import KubernetesAPI
 
 /// The proxy's configuration for its node.
 package struct ProxyConfiguration: Sendable {
+    /// The ports of kube-proxy's `/healthz` and `/metrics`.
+    package static let standardPorts: (health: UInt16, metrics: UInt16) = (10256, 10249)
+
     /// The node's name.
     package var nodeName: String
-    /// The addresses of all pods of the cluster.
-    package var podCIDR: String
+    /// The addresses of all pods of the cluster: one range for each address family whose Services are served.
+    package var podRanges: [CIDR]
     /// The addresses of the node's own pods.
-    package var nodePodCIDR: String
+    package var nodePodRanges: [CIDR]
     /// The nftables table: one a cluster.
     package var tableName = "martlet"
-    /// This node's own version of an EndpointSlice, which stands in for the cluster's of that name: every node answers
+    /// This node's own versions of EndpointSlices, which stand in for the cluster's of those names: every node answers
     /// its pods' DNS queries itself.
-    package var localSlice: DiscoveryV1.EndpointSlice?
+    package var localSlices: [DiscoveryV1.EndpointSlice] = []
+    /// The port of `/healthz` and `/livez`, at all addresses; nil for none.
+    package var healthPort: UInt16?
+    /// The port of `/metrics`, at 127.0.0.1; nil for none.
+    package var metricsPort: UInt16?
 
     /// Describes a node.
-    package init(nodeName: String, podCIDR: String, nodePodCIDR: String) {
+    package init(nodeName: String, podRanges: [CIDR], nodePodRanges: [CIDR]) {
         self.nodeName = nodeName
-        self.podCIDR = podCIDR
-        self.nodePodCIDR = nodePodCIDR
+        self.podRanges = podRanges
+        self.nodePodRanges = nodePodRanges
     }
 }

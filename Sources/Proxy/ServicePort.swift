@@ -1,101 +1,92 @@
-/// One port of a service, with all that its rules depend on.
-package struct ServicePort: Hashable, Sendable {
+internal import Core
+internal import KubernetesClient
+
+/// One port of a service in one address family, with all that its rules depend on.
+struct ServicePort: Hashable, Sendable {
     /// The transport protocols that services may use.
-    package enum TransportProtocol: String, Hashable, Sendable, CaseIterable {
+    enum TransportProtocol: String, Hashable, Sendable, CaseIterable {
         case tcp
         case udp
         case sctp
+
+        /// The number in the IP header.
+        var number: UInt8 {
+            switch self {
+            case .tcp: 6
+            case .udp: 17
+            case .sctp: 132
+            }
+        }
     }
 
     /// A backend endpoint of a Service port.
-    package struct Endpoint: Hashable, Sendable, Comparable {
+    struct Endpoint: Hashable, Sendable, Comparable {
         /// The pod's address.
-        package var address: String
+        var address: IPAddress
         /// The pod's port.
-        package var port: UInt16
+        var port: UInt16
         /// True if the pod runs on this node.
-        package var isLocal: Bool
+        var isLocal = true
         /// True if the pod is terminating but still serving: it gets connections only if no other endpoint can.
-        package var isEnding = false
+        var isEnding = false
+        /// True if topology hints keep this node's connections from it, unless a local policy applies.
+        var isForOtherZones = false
 
-        /// Names a place to send connections to.
-        package init(address: String, port: UInt16, isLocal: Bool = true) {
-            self.address = address
-            self.port = port
-            self.isLocal = isLocal
-        }
-
-        package static func < (left: Endpoint, right: Endpoint) -> Bool {
-            (left.address, left.port) < (right.address, right.port)
+        /// By address and port; of an endpoint that two slices name, the ready one comes first.
+        static func < (left: Endpoint, right: Endpoint) -> Bool {
+            guard left.address == right.address else {
+                return left.address.bytes.lexicographicallyPrecedes(right.address.bytes)
+            }
+            return (left.port, left.isEnding ? 1 : 0) < (right.port, right.isEnding ? 1 : 0)
         }
     }
 
-    /// The service's namespace.
-    package var namespace: String
-    /// The service's name.
-    package var service: String
+    /// The service.
+    var owner: ObjectKey
     /// The transport protocol.
-    package var transport: TransportProtocol
+    var transport = TransportProtocol.tcp
     /// The port that clients connect to.
-    package var port: UInt16
-    /// The cluster's addresses of the service.
-    package var clusterAddresses: [String]
+    var port: UInt16
+    /// The cluster IP; all other addresses are of its family.
+    var clusterAddress: IPAddress
     /// Further addresses (external, load balancer) that reach the service.
-    package var externalAddresses: [String] = []
+    var externalAddresses: [IPAddress] = []
     /// The load balancer IPs among those that admit only `sourceRanges`.
-    package var guardedAddresses: [String] = []
+    var guardedAddresses: [IPAddress] = []
     /// The networks that may come in by the guarded addresses.
-    package var sourceRanges: [String] = []
+    var sourceRanges: [CIDR] = []
     /// The port that reaches the service at every address of the node.
-    package var nodePort: UInt16?
+    var nodePort: UInt16?
     /// The session affinity timeout, counted from a client's last connection; nil without session affinity.
-    package var affinitySeconds: Int32?
+    var affinitySeconds: Int32?
     /// True for `internalTrafficPolicy: Local`: connections from within the cluster stay on the node.
-    package var isInternalTrafficLocal = false
+    var isInternalTrafficLocal = false
     /// True for `externalTrafficPolicy: Local`: external connections stay on the node and keep their source IP.
-    package var isExternalTrafficLocal = false
+    var isExternalTrafficLocal = false
     /// The `healthCheckNodePort`, on which load balancers check for local endpoints.
-    package var healthCheckPort: UInt16?
+    var healthCheckPort: UInt16?
     /// The endpoints that are ready, and those that end but still serve.
-    package var endpoints: [Endpoint]
+    var endpoints: [Endpoint]
 
-    /// Describes a service's port.
-    package init(
-        namespace: String,
-        service: String,
-        transport: TransportProtocol = .tcp,
-        port: UInt16,
-        clusterAddresses: [String],
-        nodePort: UInt16? = nil,
-        endpoints: [Endpoint]
-    ) {
-        self.namespace = namespace
-        self.service = service
-        self.transport = transport
-        self.port = port
-        self.clusterAddresses = clusterAddresses
-        self.nodePort = nodePort
-        self.endpoints = endpoints
-    }
+    var family: IPFamily { self.clusterAddress.family }
 
-    /// All endpoints that connections may go to, wherever they are, in order.
-    package var clusterEndpoints: [Endpoint] { Self.best(of: self.endpoints) }
+    /// The port's name within those of its own chains.
+    var place: String { "\(self.owner)/\(self.transport.rawValue)/\(self.port)/\(self.family.nftSuffix)" }
 
-    /// The endpoints for connections from within the cluster to its addresses, in order.
-    package var internalEndpoints: [Endpoint] {
-        self.isInternalTrafficLocal ? self.localEndpoints : self.clusterEndpoints
-    }
+    /// All endpoints that connections may go to, on whichever node.
+    var clusterEndpoints: [Endpoint] { Self.best(of: self.endpoints.filter { !$0.isForOtherZones }) }
 
-    /// The endpoints for connections from outside, in order.
-    package var externalEndpoints: [Endpoint] {
-        self.isExternalTrafficLocal ? self.localEndpoints : self.clusterEndpoints
-    }
+    /// The endpoints for connections from within the cluster to its addresses.
+    var internalEndpoints: [Endpoint] { self.isInternalTrafficLocal ? self.localEndpoints : self.clusterEndpoints }
+
+    /// The endpoints for connections from outside.
+    var externalEndpoints: [Endpoint] { self.isExternalTrafficLocal ? self.localEndpoints : self.clusterEndpoints }
 
     private var localEndpoints: [Endpoint] { Self.best(of: self.endpoints.filter(\.isLocal)) }
 
     /// The ready ones; where there are none, those that end.
     private static func best(of endpoints: [Endpoint]) -> [Endpoint] {
         let ready = endpoints.filter { !$0.isEnding }
-        return (ready.isEmpty ? endpoints : ready).sorted()
+        return ready.isEmpty ? endpoints : ready
     }
 }

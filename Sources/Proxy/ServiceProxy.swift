@@ -3,25 +3,48 @@ internal import KubernetesAPI
 package import KubernetesClient
 package import Logging
 internal import Synchronization
+internal import Wire
 
 /// Keeps the node's nftables table as the services and endpoint slices say.
 ///
-/// State lives in `run`'s own task: changes only ring a bell, and each ring is answered with the whole of what is true
-/// then, so that a burst of changes costs one transaction. What others do to the table or to the kernel's settings is
-/// undone within seconds.
-package struct ServiceProxy: Sendable {
-    /// The time for which changes are batched before a transaction.
-    private static let gatheringTime = Duration.milliseconds(20)
+/// State: `Mutex` for the names of the Services that have changed, and for the status; the table lives in `run`'s own
+/// task. What others do to the table or to the kernel's settings is undone within seconds.
+package final class ServiceProxy: Sendable {
     /// The interval at which the kernel's rules are checked for drift.
     private static let checkInterval = Duration.seconds(5)
+    /// A sync is followed by a pause as long as it took, up to this, in which a burst of changes gathers.
+    private static let pauseMax = Duration.milliseconds(100)
     /// The initial and maximum backoff after a failed transaction.
-    private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(30))
+    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(30))
+    private static let byService = ObjectIndex("service") { ServiceTable.owner(of: $0[1]).map { ["\($0)"] } ?? [] }
+
+    private struct State {
+        var changed: Set<ObjectKey> = []
+        var zone: String?
+        var status = ProxyStatus()
+    }
+
+    private struct Sources {
+        var services: Informer<CoreV1.Service>
+        var slices: Informer<DiscoveryV1.EndpointSlice>
+    }
+
+    /// The table, and what it was made from.
+    private struct Kept {
+        let nft: NftClient
+        var kernel: KernelTable
+        var maps: ServiceMaps?
+        var zone: String?
+        var lastCheck: Instant?
+    }
 
     private let configuration: ProxyConfiguration
     private let client: KubernetesClient
     private let clock: any WallClock
     private let seed: UInt64
     private let logger: Logger
+    private let state = Mutex(State())
+    private let bell = Doorbell()
 
     /// A proxy that watches through `client`.
     package init(
@@ -38,114 +61,196 @@ package struct ServiceProxy: Sendable {
         self.logger = logger
     }
 
+    private var families: [IPFamily] { self.configuration.podRanges.map(\.family) }
+
     /// Keeps the table until cancelled. The table stays behind: connections go on while the proxy restarts.
     package func run() async throws {
         let nft = try NftClient()
         try KernelSettings.apply()
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: self.seed, logger: self.logger)
-        let services = try informers.informer(CoreV1.Service.self)
-        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self)
-        let news = News()
-        services.onChange { _, _ in news.announce() }
-        slices.onChange { _, _ in news.announce() }
-        let checks = HealthCheckServers(clock: self.clock, logger: self.logger)
+        let sources = try self.watch(through: informers)
+        let servers = HealthCheckServers(
+            host: self.families.contains(.ipv6) ? "::" : "0.0.0.0",
+            clock: self.clock,
+            logger: self.logger
+        ) { self.state.withLock { $0.status.isHealthy(at: self.clock.steady()) } }
+        self.queue { _ in }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
-            group.addPart("health checks") { await checks.run() }
+            group.addPart("health checks") { await servers.run() }
+            if let port = self.configuration.healthPort {
+                group.addPart("healthz") {
+                    await servers.serve(port) { path in
+                        self.state.withLock {
+                            $0.status.answer(path, now: self.clock.now(), steady: self.clock.steady())
+                        }
+                    }
+                }
+            }
+            if let port = self.configuration.metricsPort {
+                group.addPart("metrics") {
+                    await servers.serve(port, host: "127.0.0.1") { self.state.withLock(\.status).metricsAnswer($0) }
+                }
+            }
             group.addPart("rule sync") {
                 await informers.waitForSync()
-                try await self.keep(services: services, slices: slices, news: news, nft: nft, checks: checks)
+                try await self.keep(sources, nft: nft, servers: servers)
             }
             try await group.next()
         }
     }
 
-    /// Says whether services or endpoints have changed, and wakes who waits for that.
-    private final class News: Sendable {
-        private let bell = Doorbell()
-        private let isThere = Atomic(true)
-
-        func announce() {
-            self.isThere.store(true, ordering: .releasing)
-            self.bell.ring()
+    private func watch(through informers: SharedInformers) throws -> Sources {
+        let sources = Sources(
+            services: try informers.informer(),
+            // No rule is made for the endpoints of a headless Service.
+            slices: try informers.informer(labelSelector: "!service.kubernetes.io/headless", indexes: [Self.byService])
+        )
+        sources.services.onChange { old, new in
+            guard let key = (new ?? old).map({ ObjectKey($0.metadata) }) else { return }
+            self.queue { state in
+                state.changed.insert(key)
+                state.status.services.total += 1
+                state.status.services.pending += 1
+            }
         }
-
-        /// Returns true if there were changes since the last call; waits to batch related ones.
-        func take(on clock: any WallClock) async throws -> Bool {
-            guard self.isThere.load(ordering: .acquiring) else { return false }
-            try await clock.sleep(for: ServiceProxy.gatheringTime)
-            self.isThere.store(false, ordering: .releasing)
-            return true
+        sources.slices.onChange { old, new in
+            let keys = [old, new].compactMap { $0.flatMap { ServiceTable.owner(of: $0.metadata) } }
+            guard !keys.isEmpty else { return }
+            self.queue { state in
+                state.changed.formUnion(keys)
+                state.status.endpoints.total += 1
+                state.status.endpoints.pending += 1
+            }
         }
-
-        func wait(orTickEvery interval: Duration, on clock: any WallClock) async {
-            if !self.isThere.load(ordering: .acquiring) { await self.bell.wait(orTickEvery: interval, on: clock) }
-        }
+        try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(self.configuration.nodeName)")
+            .onChange { _, node in self.observe(node) }
+        return sources
     }
 
-    private func keep(
-        services: Informer<CoreV1.Service>,
-        slices: Informer<DiscoveryV1.EndpointSlice>,
-        news: News,
-        nft: NftClient,
-        checks: HealthCheckServers
-    ) async throws {
-        var kernel = KernelTable(nft)
-        var kept: (rules: ServiceRules, ports: [ServicePort])?
+    private func observe(_ node: CoreV1.Node?) {
+        let zone = node?.metadata.labels["topology.kubernetes.io/zone"]
+        let isDrained = node?.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" } ?? false
+        let isNewZone = self.state.withLock { state in
+            state.status.isNodeEligible = !isDrained && node?.metadata.deletionTimestamp == nil
+            return state.zone != zone
+        }
+        if isNewZone { self.queue { $0.zone = zone } }
+    }
+
+    private func queue(_ change: (inout State) -> Void) {
+        self.state.withLock { state in
+            change(&state)
+            state.status.didQueue(now: self.clock.now(), steady: self.clock.steady())
+        }
+        self.bell.ring()
+    }
+
+    private func keep(_ sources: Sources, nft: NftClient, servers: HealthCheckServers) async throws {
+        var kept = Kept(nft: nft, kernel: KernelTable(nft))
         var retryDelay = Self.retryDelay.first
         while true {
             try Task.checkCancellation()
             do {
-                try KernelSettings.apply()
-                let isNews = try await news.take(on: self.clock)
-                let rules = self.rules()
-                let finding = try kernel.look()
-                if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
-                if isNews || finding != .whole || kept?.rules != rules {
-                    let ports = self.ports(services, slices)
-                    try await kernel.put(rules.table(for: ports))
-                    checks.update(HealthCheck.all(for: ports))
-                    await self.forgetStaleConnections(from: kept?.ports ?? [], to: ports)
-                    kept = (rules, ports)
-                }
+                let start = self.clock.steady()
+                let didSync = try await self.sync(&kept, from: sources, servers: servers)
+                self.sweep(&kept)
+                if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
+                try self.check(&kept)
                 retryDelay = Self.retryDelay.first
-                await news.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                if kept.kernel.isKnown, kept.maps != nil {
+                    await self.bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                }
             } catch {
                 try Task.checkCancellation()
                 self.logger.error("failed to sync nftables rules", metadata: ["error": "\(error)"])
+                self.queue { $0.status.failures += 1 }
                 try await self.clock.sleep(for: retryDelay)
                 retryDelay = min(retryDelay * 2, Self.retryDelay.last)
-                news.announce()
             }
         }
     }
 
-    private func ports(
-        _ services: Informer<CoreV1.Service>,
-        _ slices: Informer<DiscoveryV1.EndpointSlice>
-    ) -> [ServicePort] {
-        var slices = slices.list()
-        if let local = self.configuration.localSlice {
-            let key = ObjectKey(local.metadata)
-            slices = slices.map { ObjectKey($0.metadata) == key ? local : $0 }
+    /// Brings the kernel up to date; returns false if nothing had changed.
+    private func sync(_ kept: inout Kept, from sources: Sources, servers: HealthCheckServers) async throws -> Bool {
+        let start = self.clock.steady()
+        var (changed, zone) = self.state.withLock { state in
+            defer { state.changed = [] }
+            return (state.changed, state.zone)
         }
-        return ServiceTable.ports(services: services.list(), slices: slices, nodeName: self.configuration.nodeName)
+        let isNew = kept.maps == nil || kept.zone != zone
+        let isWhole = kept.maps == nil || !kept.kernel.isKnown
+        guard isNew || isWhole || !changed.isEmpty else {
+            self.state.withLock { $0.status.didFindNoChange() }
+            return false
+        }
+        if isNew { changed.formUnion(sources.services.list().map { ObjectKey($0.metadata) }) }
+        // Taken out, so that changing it copies nothing.
+        var maps = kept.maps.take() ?? ServiceMaps(self.rules())
+        defer { (kept.maps, kept.zone) = (maps, zone) }
+        let reader = ServiceTable(nodeName: self.configuration.nodeName, zone: zone)
+        for key in changed {
+            let ports = sources.services.get(key).map {
+                reader.ports(of: $0, slices: self.slices(of: key, in: sources))
+            }
+            maps.update(key, ports: ports ?? [])
+        }
+        if isWhole {
+            kept.kernel = KernelTable(kept.nft)
+            maps.unswept.formUnion(try StaleConnections.frontends(in: maps.table, families: self.families))
+        }
+        let elements = maps.takeChanges(isWhole: isWhole)
+        try await kept.kernel.put(maps.table, elements: elements)
+        let duration = self.clock.steady() - start
+        self.state.withLock { $0.status.didSync(in: duration, isFull: isWhole, now: self.clock.now()) }
+        servers.update(maps.healthChecks)
+        if isWhole { try await self.removeFormerTable(with: kept.nft) }
+        return true
+    }
+
+    /// Deletes stale conntrack entries. A failure holds no rule back: the next turn tries again.
+    private func sweep(_ kept: inout Kept) {
+        guard kept.maps?.unswept.isEmpty == false else { return }
+        do {
+            let count = try kept.maps.map(StaleConnections.sweep) ?? 0
+            self.state.withLock { $0.status.deletedConnections += count }
+            kept.maps?.unswept = []
+        } catch {
+            self.logger.warning("failed to delete stale conntrack entries", metadata: ["error": "\(error)"])
+        }
+    }
+
+    /// Looks for drift in the table and in the kernel's settings, unless that was done just now.
+    private func check(_ kept: inout Kept) throws {
+        let now = self.clock.steady()
+        // A tick may come early.
+        guard now - (kept.lastCheck ?? now - Self.checkInterval) >= Self.checkInterval / 2 else { return }
+        kept.lastCheck = now
+        try KernelSettings.apply()
+        let finding = try kept.kernel.look()
+        if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
+        if kept.maps?.rules != self.rules() { kept.maps = nil }
+    }
+
+    /// Earlier versions kept a table of the family `ip`, whose stale rules would come before ours.
+    private func removeFormerTable(with nft: NftClient) async throws {
+        let name = self.configuration.tableName
+        if try KernelTable.exists(NftTable(name: name, family: .ip)) { try await nft.remove(table: name, family: .ip) }
+    }
+
+    private func slices(of service: ObjectKey, in sources: Sources) -> [DiscoveryV1.EndpointSlice] {
+        sources.slices.list(by: Self.byService, "\(service)").map { slice in
+            let own = self.configuration.localSlices.first { ObjectKey($0.metadata) == ObjectKey(slice.metadata) }
+            return own ?? slice
+        }
     }
 
     private func rules() -> ServiceRules {
         ServiceRules(
             tableName: self.configuration.tableName,
-            podCIDR: self.configuration.podCIDR,
-            unfilteredBridgeCIDR: KernelSettings.filterBridges() ? nil : self.configuration.nodePodCIDR,
-            masqueradedCIDR: self.configuration.nodePodCIDR
+            podRanges: self.configuration.podRanges,
+            nodePodRanges: self.configuration.nodePodRanges,
+            unfilteredFamilies: Set(self.families.filter { !KernelSettings.filterBridges(for: $0) })
         )
-    }
-
-    private func forgetStaleConnections(from old: [ServicePort], to new: [ServicePort]) async {
-        guard let conntrack = Program("conntrack") else { return }
-        for flow in StaleConnections.flows(from: old, to: new) {
-            // It fails when there is no such connection, which is just as well.
-            try? await conntrack.run(flow.arguments)
-        }
     }
 }

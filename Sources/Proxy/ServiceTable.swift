@@ -1,87 +1,66 @@
 internal import Core
-package import KubernetesAPI
+internal import KubernetesAPI
+internal import KubernetesClient
 
-/// Reads services and their endpoint slices as the ports that rules are made for. Pure.
-package enum ServiceTable {
+/// Reads a Service and its EndpointSlices as the ports that rules are made for. Pure.
+struct ServiceTable {
     /// The label that ties a slice to its service.
-    package static let serviceNameLabel = "kubernetes.io/service-name"
+    static let serviceNameLabel = "kubernetes.io/service-name"
+    /// The label of a Service that another proxy serves.
+    private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
     /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
 
-    /// The ports of all services that have an address of the cluster, in order.
-    package static func ports(
-        services: [CoreV1.Service],
-        slices: [DiscoveryV1.EndpointSlice],
-        nodeName: String
-    ) -> [ServicePort] {
-        let slicesByService = Dictionary(grouping: slices.filter { $0.addressType == "IPv4" }) { slice in
-            ObjectName(
-                namespace: slice.metadata.namespace,
-                name: slice.metadata.labels[Self.serviceNameLabel] ?? ""
-            )
-        }
-        var ports = services.flatMap { service -> [ServicePort] in
-            let name = ObjectName(namespace: service.metadata.namespace, name: service.metadata.name)
-            return Self.ports(of: service, slices: slicesByService[name] ?? [], nodeName: nodeName)
-        }
-        Self.removeClaims(from: &ports)
-        return ports
+    var nodeName: String
+    /// The node's `topology.kubernetes.io/zone`.
+    var zone: String?
+
+    /// The Service that a slice is of.
+    static func owner(of metadata: MetaV1.ObjectMeta) -> ObjectKey? {
+        metadata.labels[Self.serviceNameLabel].map { ObjectKey(namespace: metadata.namespace, name: $0) }
     }
 
-    /// External addresses are whatever a service's author writes. They lead nobody away from a cluster address, nor
-    /// from where the API server itself listens. Other endpoints are their author's word, too, and take nothing from
-    /// others.
-    private static func removeClaims(from ports: inout [ServicePort]) {
-        guard ports.contains(where: { !$0.externalAddresses.isEmpty }) else { return }
-        let clusterAddresses = Set(ports.flatMap(\.clusterAddresses))
-        let servers = ports.filter { $0.namespace == "default" && $0.service == "kubernetes" }.flatMap(\.endpoints)
-        for index in ports.indices {
-            let (number, transport) = (ports[index].port, ports[index].transport)
-            func isClaimed(_ address: String) -> Bool {
-                clusterAddresses.contains(address)
-                    || (transport == .tcp && servers.contains { $0.address == address && $0.port == number })
-            }
-            ports[index].externalAddresses.removeAll(where: isClaimed)
-            ports[index].guardedAddresses.removeAll(where: isClaimed)
-        }
-    }
-
-    private struct ObjectName: Hashable {
-        var namespace: String
-        var name: String
-    }
-
-    private static func ports(
-        of service: CoreV1.Service,
-        slices: [DiscoveryV1.EndpointSlice],
-        nodeName: String
-    ) -> [ServicePort] {
+    /// The ports of a Service, for each of its cluster addresses.
+    func ports(of service: CoreV1.Service, slices: [DiscoveryV1.EndpointSlice]) -> [ServicePort] {
         let spec = service.spec
-        guard spec.type != "ExternalName" else { return [] }
-        // An IPv4-mapped second address is none that the API server gave out.
-        let clusterAddresses = (spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs)
-            .filter { !$0.contains(":") }.compactMap(Self.address)
-        guard !clusterAddresses.isEmpty else { return [] }
+        guard spec.type != "ExternalName", service.metadata.labels[Self.proxyNameLabel] == nil else { return [] }
+        return IPFamily.allCases.flatMap { family -> [ServicePort] in
+            // An IPv4-mapped address is none that the API server gave out.
+            let texts = (spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs)
+                .filter { $0.utf8.contains(UInt8(ascii: ":")) == (family == .ipv6) }
+            guard let address = Self.addresses(texts, of: family).first else { return [] }
+            return self.ports(of: service, at: address, slices: slices.filter { $0.addressType == family.rawValue })
+        }
+    }
+
+    private func ports(
+        of service: CoreV1.Service,
+        at address: IPAddress,
+        slices: [DiscoveryV1.EndpointSlice]
+    ) -> [ServicePort] {
+        let (spec, family) = (service.spec, address.family)
         // A balancer that is a proxy itself wants the connections that the node makes to it.
         let balancerAddresses = service.status.loadBalancer.ingress.filter { $0.ipMode != "Proxy" }.map(\.ip)
         return spec.ports.compactMap { port in
-            guard let transport = ServicePort.TransportProtocol(rawValue: port.protocol.lowercased()) ?? .default(port),
+            let name = port.protocol.isEmpty ? "tcp" : port.protocol.lowercased()
+            guard let transport = ServicePort.TransportProtocol(rawValue: name),
                 let number = UInt16(exactly: port.port), number > 0
             else { return nil }
             var result = ServicePort(
-                namespace: service.metadata.namespace,
-                service: service.metadata.name,
+                owner: ObjectKey(service.metadata),
                 transport: transport,
                 port: number,
-                clusterAddresses: clusterAddresses,
+                clusterAddress: address,
                 nodePort: port.nodePort > 0 ? UInt16(exactly: port.nodePort) : nil,
-                endpoints: Self.endpoints(of: port, transport: transport, slices: slices, nodeName: nodeName)
+                endpoints: self.endpoints(of: port.name, transport: transport, family: family, slices: slices)
             )
-            result.externalAddresses = (spec.externalIPs + balancerAddresses).compactMap(Self.address)
-            result.sourceRanges = spec.loadBalancerSourceRanges.compactMap(Self.network)
-            if !result.sourceRanges.isEmpty { result.guardedAddresses = balancerAddresses.compactMap(Self.address) }
+            result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
+            result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
+                .filter { $0.family == family && !$0.address.isMapped }
+            if !result.sourceRanges.isEmpty { result.guardedAddresses = Self.addresses(balancerAddresses, of: family) }
             if spec.sessionAffinity == "ClientIP" {
-                result.affinitySeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? Self.affinitySeconds
+                let seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? Self.affinitySeconds
+                result.affinitySeconds = max(seconds, 1)
             }
             result.isInternalTrafficLocal = spec.internalTrafficPolicy == "Local"
             result.isExternalTrafficLocal = spec.externalTrafficPolicy == "Local"
@@ -92,59 +71,59 @@ package enum ServiceTable {
         }
     }
 
-    /// The endpoints that are ready, and those that end but still serve.
-    private static func endpoints(
-        of port: CoreV1.ServicePort,
+    /// The endpoints that are ready, and those that end but still serve; in order, each once.
+    private func endpoints(
+        of portName: String,
         transport: ServicePort.TransportProtocol,
-        slices: [DiscoveryV1.EndpointSlice],
-        nodeName: String
+        family: IPFamily,
+        slices: [DiscoveryV1.EndpointSlice]
     ) -> [ServicePort.Endpoint] {
-        var ready: Set<ServicePort.Endpoint> = []
-        var ending: Set<ServicePort.Endpoint> = []
+        var found: [ServicePort.Endpoint] = []
+        var areAllHinted = self.zone != nil
         for slice in slices {
-            guard
-                let number = slice.ports.first(where: { candidate in
-                    (candidate.name ?? "") == port.name
-                        && (candidate.protocol ?? "TCP").lowercased() == transport.rawValue
-                })?.port.flatMap({ UInt16(exactly: $0) })
-            else { continue }
+            let port = slice.ports.first {
+                ($0.name ?? "") == portName && ($0.protocol ?? "TCP").lowercased() == transport.rawValue
+            }
+            guard let number = port?.port.flatMap({ UInt16(exactly: $0) }) else { continue }
             for endpoint in slice.endpoints {
+                let (conditions, node) = (endpoint.conditions, endpoint.nodeName)
+                let isReady = conditions.ready ?? true
                 // The addresses of one endpoint are interchangeable: the first stands for them all.
-                guard let address = endpoint.addresses.first.flatMap(Self.address) else { continue }
-                let isLocal = endpoint.nodeName == nil || endpoint.nodeName == nodeName
-                let place = ServicePort.Endpoint(address: address, port: number, isLocal: isLocal)
-                if endpoint.conditions.ready ?? true {
-                    ready.insert(place)
-                } else if endpoint.conditions.serving ?? false, endpoint.conditions.terminating ?? false {
-                    ending.insert(place)
+                guard isReady || (conditions.serving == true && conditions.terminating == true),
+                    let address = endpoint.addresses.first.flatMap({ Self.address($0, of: family) })
+                else { continue }
+                var place = ServicePort.Endpoint(address: address, port: number)
+                (place.isLocal, place.isEnding) = (node == nil || node == self.nodeName, !isReady)
+                if isReady, areAllHinted {
+                    let zones = endpoint.hints?.forZones ?? []
+                    areAllHinted = !zones.isEmpty
+                    place.isForOtherZones = !zones.contains { $0.name == self.zone }
                 }
+                found.append(place)
             }
         }
-        let rest = ending.subtracting(ready).map { place in
-            var place = place
-            place.isEnding = true
-            return place
+        // Hints count only if every ready endpoint has some, and one is for this zone.
+        if !areAllHinted || found.allSatisfy({ $0.isEnding || $0.isForOtherZones }) {
+            for index in found.indices { found[index].isForOtherZones = false }
         }
-        return (Array(ready) + rest).sorted()
+        found.sort()
+        return found.indices.compactMap { index in
+            let isRepeated =
+                index > 0 && found[index - 1].address == found[index].address
+                && found[index - 1].port == found[index].port
+            return isRepeated ? nil : found[index]
+        }
     }
 
-    /// The canonical text of an IPv4 network; nil for others.
-    private static func network(_ text: String) -> String? {
-        guard let range = CIDR(text.filter { !$0.isWhitespace }), range.address.isIPv4 else { return nil }
-        return range.description
+    private static func addresses(_ texts: [String], of family: IPFamily) -> [IPAddress] {
+        var seen: Set<IPAddress> = []
+        return texts.compactMap { Self.address($0, of: family) }.filter { seen.insert($0).inserted }
     }
 
-    /// The canonical text of an IPv4 address that other machines may reach: nothing else reaches a script, whatever the
-    /// API holds. A rule towards 127.0.0.0/8 would open to everybody what listens there for the node alone.
-    private static func address(_ text: String) -> String? {
-        guard let address = IPAddress(text), address.isIPv4, address.isGlobalUnicast else { return nil }
-        return address.description
-    }
-}
-
-extension ServicePort.TransportProtocol {
-    /// TCP for a port that names no protocol.
-    fileprivate static func `default`(_ port: CoreV1.ServicePort) -> Self? {
-        port.protocol.isEmpty ? .tcp : nil
+    /// An address that other machines may reach: nothing else reaches the table, whatever the API holds. A rule towards
+    /// 127.0.0.0/8 would open to everybody what listens there for the node alone.
+    private static func address(_ text: String, of family: IPFamily) -> IPAddress? {
+        guard let address = IPAddress(text), address.family == family, address.isGlobalUnicast else { return nil }
+        return address
     }
 }

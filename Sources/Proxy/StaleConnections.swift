@@ -1,51 +1,66 @@
-/// The stale UDP conntrack entries to delete after a change, so that clients reach a live endpoint.
+internal import Core
+internal import Linux
+
+/// The UDP conntrack entries to delete after a change, so that clients reach a live endpoint.
 ///
-/// TCP clients notice that an endpoint is gone; UDP clients would go on sending to where the kernel remembers.
-enum StaleConnections {
-    /// The connections through one port of a service that went to one endpoint.
-    struct Flow: Hashable, Comparable {
-        /// Nil for a node port, which all addresses of the node have.
-        var address: String?
-        var port: UInt16
-        var endpoint: String?
+/// TCP clients notice that an endpoint is gone; UDP clients would go on sending to where the kernel remembers. Entries
+/// are compared with what is true now rather than with the change, so none is missed after a failure or a restart.
+struct StaleConnections {
+    /// The frontends whose entries are examined.
+    var frontends: Set<Frontend>
+    var routes: [Frontend: ServiceRoute]
+    /// The addresses at which node ports are served, apart from loopback.
+    var nodeAddresses: Set<IPAddress>
 
-        static func < (left: Flow, right: Flow) -> Bool {
-            (left.address ?? "", left.port, left.endpoint ?? "")
-                < (right.address ?? "", right.port, right.endpoint ?? "")
-        }
-
-        /// The arguments of `conntrack` that delete it.
-        var arguments: [String] {
-            ["-D", "-p", "udp", "--orig-port-dst", "\(self.port)"]
-                + (self.address.map { ["--orig-dst", $0] } ?? []) + (self.endpoint.map { ["--reply-src", $0] } ?? [])
-        }
+    /// True if a port has lost an endpoint, or has got its first: packets that came before were not translated.
+    static func mayArise(from old: ServicePort?, to new: ServicePort?) -> Bool {
+        guard let old, let new, !old.endpoints.isEmpty else { return true }
+        return !Self.peers(of: old).isSubset(of: Self.peers(of: new))
     }
 
-    /// The flows that `new` makes stale: endpoints that are gone, and services that had none and now have some.
-    static func flows(from old: [ServicePort], to new: [ServicePort]) -> [Flow] {
-        let next = Dictionary(grouping: new.filter { $0.transport == .udp }, by: Self.key)
-        let previous = Dictionary(grouping: old.filter { $0.transport == .udp }, by: Self.key)
-        var flows: Set<Flow> = []
-        for port in old where port.transport == .udp {
-            let remaining = Set(next[Self.key(port)]?.flatMap(\.endpoints).map(\.address) ?? [])
-            for endpoint in port.endpoints where !remaining.contains(endpoint.address) {
-                flows.formUnion(Self.flows(of: port, to: endpoint.address))
+    /// The UDP frontends of the table that stands in the kernel, whose Services may have gone while no proxy ran.
+    static func frontends(in table: NftTable, families: [IPFamily]) throws(SyscallError) -> [Frontend] {
+        var frontends: [Frontend] = []
+        for family in families {
+            for name in [ServiceCollection.services, .nodePorts].map({ $0.name(in: family) }) {
+                try NftRequest.scanElements(of: name, in: table) { element in
+                    let frontend = Frontend(key: NftElement(element, of: name).key, family: family)
+                    if let frontend, frontend.transport == .udp { frontends.append(frontend) }
+                }
             }
         }
-        for port in new where port.transport == .udp && !port.endpoints.isEmpty {
-            guard previous[Self.key(port)]?.contains(where: { !$0.endpoints.isEmpty }) != true else { continue }
-            flows.formUnion(Self.flows(of: port, to: nil))
+        return frontends
+    }
+
+    /// Deletes the stale entries, and returns their number.
+    static func sweep(_ maps: ServiceMaps) throws(SyscallError) -> Int {
+        let addresses = maps.unswept.contains { $0.address == nil } ? try HostLinks().addresses : []
+        let stale = StaleConnections(
+            frontends: maps.unswept,
+            routes: maps.routes,
+            nodeAddresses: Set(addresses.compactMap { IPAddress($0) })
+        )
+        var count = 0
+        for family in IPFamily.allCases where maps.unswept.contains(where: { $0.family == family }) {
+            count += try Conntrack.delete(family, transport: .udp, where: stale.contains)
         }
-        return flows.sorted()
+        return count
     }
 
-    private static func flows(of port: ServicePort, to endpoint: String?) -> [Flow] {
-        let addresses = port.clusterAddresses + port.externalAddresses
-        return addresses.map { Flow(address: $0, port: port.port, endpoint: endpoint) }
-            + (port.nodePort.map { [Flow(address: nil, port: $0, endpoint: endpoint)] } ?? [])
+    /// True for a UDP flow through one of the frontends that does not lead to a serving endpoint.
+    func contains(_ flow: Conntrack.Flow) -> Bool {
+        let address = flow.destination.address
+        var frontend = Frontend(family: address.family, address: address, transport: .udp, port: flow.destination.port)
+        if self.routes[frontend] == nil, !self.frontends.contains(frontend) {
+            guard self.nodeAddresses.contains(address) || address.specialRange == .loopback else { return false }
+            frontend.address = nil
+        }
+        guard self.frontends.contains(frontend) else { return false }
+        guard let route = self.routes[frontend] else { return flow.responder != flow.destination }
+        return !route.port.endpoints.contains { $0.port == flow.responder.port && $0.address == flow.responder.address }
     }
 
-    private static func key(_ port: ServicePort) -> String {
-        "\(port.namespace)/\(port.service)/\(port.port)"
+    private static func peers(of port: ServicePort) -> Set<Conntrack.Peer> {
+        Set(port.endpoints.map { Conntrack.Peer(address: $0.address, port: $0.port) })
     }
 }

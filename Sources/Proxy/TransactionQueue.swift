@@ -1,12 +1,27 @@
+internal import Synchronization
+
 /// Gives the tables of one process their turns at the kernel, first come, first served.
 ///
-/// A `KernelTable` trusts what it reads back only if no other transaction came between. Two tables that are checked at
-/// the same tick would otherwise spoil that for each other, and be replaced whole at every tick.
+/// A `KernelTable` trusts what it reads back only if no stranger's transaction came between, and need not read back
+/// while there is none. So the generations that this process has made are noted here.
 actor TransactionQueue {
     static let shared = TransactionQueue()
 
     private var isTaken = false
     private var waiters: [CheckedContinuation<Void, Never>] = []
+    /// The latest unbroken run of this process's transactions, by the generations before and after it.
+    private let run = Mutex<(start: UInt32, end: UInt32)>((0, 0))
+
+    /// Notes a transaction by the generations before and after it.
+    nonisolated func record(from before: UInt32, to after: UInt32) {
+        guard after == before &+ 1 else { return }
+        self.run.withLock { $0 = ($0.end == before ? $0.start : before, after) }
+    }
+
+    /// True if all transactions between two generations were this process's.
+    nonisolated func areOwn(from start: UInt32, to end: UInt32) -> Bool {
+        start == end || self.run.withLock { $0.start <= start && start < end && end <= $0.end }
+    }
 
     /// Waits for the turn, which `leave` must end.
     func enter() async {

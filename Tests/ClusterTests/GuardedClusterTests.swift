@@ -34,7 +34,7 @@ struct GuardedClusterTests {
              "spec":{"ports":[{"port":53}],"externalIPs":["10.96.0.10"]}}
             YAML
             echo "== rules"
-            nft list table ip $(nft list tables ip | grep -o 'martlet[^ ]*') | grep -v drop | grep dnat | grep -c 127
+            nft list table inet $(nft list tables inet | grep -o 'martlet[^ ]*') | grep -c -e ': 127' -e 'to 127'
             echo "== redirect"
             moved() { admin -w '%{http_code} %{redirect_url}' $api/namespaces/default/pods/away:8080/proxy/ >$D/moved
                       grep 302 $D/moved; }

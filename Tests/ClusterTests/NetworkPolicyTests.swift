@@ -51,7 +51,7 @@ struct NetworkPolicyTests {
                 until_true eval 'k logs stranger | grep done'; k logs stranger | grep -v Terminated
                 echo "== node"; blocked friend 192.0.2.1:10250
                 echo "== repaired"
-                nft flush table $(nft list tables inet | cut -d ' ' -f 2-); blocked stranger $target
+                nft flush table $(nft list tables inet | grep policy | cut -d ' ' -f 2-); blocked stranger $target
                 echo "== down"
                 namespace=/proc/$(pgrep -fx '[/a-z ]*sleep 1000')/ns/net
                 kill -9 $(cat $D/state/martlet.pid)

@@ -1,9 +1,12 @@
+import Core
 import Foundation
-import Proxy
+import KubernetesClient
 import Testing
 
+@testable import Proxy
+
 /// A table in the machine's own kernel, without hooks, so that no packet meets it.
-struct KernelTableTests {
+@Suite(.serialized) struct KernelTableTests {
     private static let isPossible = getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft")
 
     @Test(.enabled(if: isPossible, "needs root and nft"))
@@ -58,5 +61,64 @@ struct KernelTableTests {
         try await kernel.put(table)
         #expect(try kernel.look() == .whole)
         try await nft.remove(table: name)
+    }
+
+    /// The service table without its hooks, written as the proxy does.
+    private func sync(_ maps: inout ServiceMaps, to kernel: inout KernelTable) async throws {
+        let elements = maps.takeChanges(isWhole: !kernel.isKnown)
+        var table = maps.table
+        table.chains = table.chains.filter { $0.value.hook == nil }
+        try await kernel.put(table, elements: elements)
+    }
+
+    @Test(.enabled(if: isPossible, "needs root and nft"))
+    func bulkElementsAreKeptAndPutBack() async throws {
+        let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
+        let (nft, place) = (try NftClient(), "inet \(name)")
+        var (maps, kernel) = (ServiceMaps(.dualStack(name)), KernelTable(nft))
+        var kept = ServicePort("kept", at: .of("fd00:96::7"), to: [.of("fd00:244::2")])
+        kept.affinitySeconds = 600
+        let clients = "\(place) to-default/kept/tcp/80/v6/fd00_244__2/8080"
+        // More endpoints than one message holds.
+        let many = (1...200).map { IPAddress(ipv4Number: 0x0AF4_0000 + $0) }
+        maps.set(
+            kept,
+            ServicePort("web", at: .of("10.96.0.7"), to: many),
+            ServicePort("none", at: .of("10.96.0.8"), to: [])
+        )
+        try await self.sync(&maps, to: &kernel)
+        try await nft.apply("add element \(clients) { fd00:244::9 timeout 600s }\n")
+        maps.set(ServicePort("web", at: .of("10.96.0.7"), to: Array(many.dropFirst())))
+        try await self.sync(&maps, to: &kernel)
+        try await nft.apply("add table \(place)-other\n")
+        try await nft.remove(table: "\(name)-other", family: .inet)
+        #expect(try kernel.look() == .whole)
+
+        for damage in [
+            "flush map \(place) endpoints-tcp-v4", "delete element \(place) services-v4 { 10.96.0.7 . tcp . 80 }",
+            "add element \(place) refused-services-v6 { fd00:96::7 . tcp . 80 : accept }", "flush table \(place)",
+            "add chain \(place) odd\nadd element \(place) node-ports-v4 { tcp . 22 : goto odd }",
+        ] {
+            try await nft.apply(damage + "\n")
+            #expect(try kernel.look() == .changed, "\(damage)")
+            try await self.sync(&maps, to: &kernel)
+            // A stranger's transaction, so that the table is read again.
+            try await nft.remove(table: "\(name)-other")
+            #expect(try kernel.look() == .whole, "after \(damage)")
+        }
+        try await nft.apply("get element \(clients) { fd00:244::9 }\n")
+        await #expect(throws: ProxyError.self) { try await nft.apply("flush chain \(place) odd\n") }
+
+        // A set of one of our names but of another type cannot be taken over.
+        try await nft.remove(table: name, family: .inet)
+        try await nft.apply("add table \(place)\nadd set \(place) services-v4 { type mark; }\n")
+        #expect(try kernel.look() == .changed)
+        try await self.sync(&maps, to: &kernel)
+        maps.update(kept.owner, ports: [])
+        try await self.sync(&maps, to: &kernel)
+        try await nft.apply("get element \(place) services-v4 { 10.96.0.7 . tcp . 80 }\n")
+        await #expect(throws: ProxyError.self) { try await nft.apply("flush set \(clients)\n") }
+        #expect(try kernel.look() == .whole)
+        try await nft.remove(table: name, family: .inet)
     }
 }

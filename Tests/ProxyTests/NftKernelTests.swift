@@ -1,167 +1,193 @@
+import Core
 import Foundation
-import Proxy
+import KubernetesClient
 import Testing
+
+@testable import Proxy
 
 /// The rules in a real kernel: network namespaces as pods behind a bridge, real servers, real connections.
 struct NftKernelTests {
-    private static let isPossible = getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft")
+    private static let isPossible =
+        getuid() == 0 && ["/usr/sbin/nft", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
 
-    @Test(.enabled(if: isPossible, "needs root and nft"), arguments: [nil, "10.244.0.0/24"])
-    func connectionsReachTheEndpoints(unfilteredBridgeCIDR: String?) throws {
-        let rules = ServiceRules(
-            tableName: "martlet",
-            podCIDR: "10.244.0.0/16",
-            unfilteredBridgeCIDR: unfilteredBridgeCIDR
-        )
-        let web = ServicePort(
-            namespace: "default",
-            service: "web",
-            port: 80,
-            clusterAddresses: ["10.96.0.7"],
-            nodePort: 30080,
-            endpoints: [.init(address: "10.244.0.2", port: 8080), .init(address: "10.244.0.3", port: 8080)]
-        )
-        let empty = ServicePort(
-            namespace: "default",
-            service: "empty",
-            port: 80,
-            clusterAddresses: ["10.96.0.8"],
-            endpoints: []
-        )
-        var lone = web
-        lone.endpoints = [web.endpoints[1]]
-        let before = rules.table(for: [web, empty])
-        let after = rules.table(for: [lone, empty])
-        let end = rules.table(for: [])
-        let output = try Self.run(
-            """
-            \(Self.setUp)
-            sysctl -qw net.bridge.bridge-nf-call-iptables=\(unfilteredBridgeCIDR == nil ? 1 : 0)
-            nft -f - <<'RULES' || exit 1
-            \(before.replacementScript())
-            RULES
-            probe host-cluster curl -sm10 10.96.0.7
-            probe host-loopback curl -sm10 127.0.0.1:30080
-            probe host-node curl -sm10 192.0.2.1:30080
-            probe pod-cluster ip netns exec p2 curl -sm10 10.96.0.7
-            probe outside-node ip netns exec out curl -sm10 192.0.2.1:30080
-            probe pod-external ip netns exec p2 curl -sm10 192.0.2.1:30080
-            echo "refused: $(curl -sm8 10.96.0.8; echo $?)"
-            echo "refused-port: $(curl -sm8 10.96.0.7:81; echo $?)"
-            echo "refused-pod: $(ip netns exec p2 curl -sm8 10.96.0.8; echo $?)"
-            nft -f - <<'RULES' || exit 1
-            \(after.updateScript(from: before) ?? "")
-            RULES
-            probe host-updated curl -sm10 10.96.0.7
-            nft -f - <<'RULES' || exit 1
-            \(end.updateScript(from: after) ?? "")
-            RULES
-            nft list table ip martlet | grep -c -e svc- -e ext- -e 10.244.0.2
-            """
-        )
-        let lines = output.split(separator: "\n").map(String.init)
-        let both = [
-            "host-cluster: p2 p3", "host-loopback: p2 p3", "host-node: p2 p3", "pod-cluster: p2 p3",
-            "outside-node: p2 p3", "pod-external: p2 p3",
-        ]
-        // curl's 7: the connection was refused at once, not lost.
-        #expect(lines == both + ["refused: 7", "refused-port: 7", "refused-pod: 7", "host-updated: p3", "0"])
+    /// The addresses of the test's network in one family.
+    private struct Network {
+        let family: IPFamily
+
+        func pod(_ number: Int) -> IPAddress { self.address("10.244.0.", "fd00:244::", number) }
+        func service(_ number: Int) -> IPAddress { self.address("10.96.0.", "fd00:96::", number) }
+        /// The node has 1, the machine outside 2.
+        func outer(_ number: Int) -> IPAddress { self.address("192.0.2.", "2001:db8::", number) }
+        var balancer: IPAddress { self.address("198.51.100.", "2001:db8:1::", 7) }
+        var length: Int { self.family == .ipv4 ? 24 : 64 }
+
+        private func address(_ four: String, _ six: String, _ number: Int) -> IPAddress {
+            .of("\(self.family == .ipv4 ? four : six)\(number)")
+        }
     }
 
-    @Test(.enabled(if: isPossible, "needs root and nft"))
-    func clientsKeepToEndpointsAndPoliciesAreForThoseOutside() throws {
-        let rules = ServiceRules(tableName: "martlet", podCIDR: "10.244.0.0/16")
-        var kept = ServicePort(
-            namespace: "default",
-            service: "kept",
-            port: 80,
-            clusterAddresses: ["10.96.0.7"],
-            endpoints: [.init(address: "10.244.0.3", port: 8080)]
-        )
-        kept.affinitySeconds = 600
-        var far = ServicePort(
-            namespace: "default",
-            service: "far",
-            port: 80,
-            clusterAddresses: ["10.96.0.9"],
-            nodePort: 30081,
-            endpoints: [.init(address: "10.244.0.2", port: 8080, isLocal: false)]
-        )
-        far.isInternalTrafficLocal = true
-        far.isExternalTrafficLocal = true
-        var guarded = ServicePort(
-            namespace: "default",
-            service: "guarded",
-            port: 80,
-            clusterAddresses: ["10.96.0.10"],
-            endpoints: [.init(address: "10.244.0.3", port: 8080)]
-        )
-        guarded.externalAddresses = ["198.51.100.7"]
-        guarded.guardedAddresses = guarded.externalAddresses
-        guarded.sourceRanges = ["10.244.0.0/16"]
-        let before = rules.table(for: [kept, far, guarded])
-        kept.endpoints.append(.init(address: "10.244.0.2", port: 8080))
-        let after = rules.table(for: [kept, far, guarded])
-        let output = try Self.run(
-            """
-            \(Self.setUp)
-            sysctl -qw net.bridge.bridge-nf-call-iptables=1
+    /// The commands that bring the kernel up to date, in the order of `KernelTable`.
+    private static func sync(_ maps: inout ServiceMaps, from known: inout NftTable?) -> String {
+        let batch = maps.takeChanges(isWhole: known == nil)
+        let staged = maps.table.keepingLeftovers(of: known ?? maps.table)
+        defer { known = maps.table }
+        return """
             nft -f - <<'RULES' || exit 1
-            \(before.replacementScript())
+            \(known.map { staged.updateScript(from: $0) ?? "" } ?? maps.table.replacementScript())
             RULES
-            probe first ip netns exec p2 curl -sm10 10.96.0.7
+            submit \(Data(batch.messages(for: maps.table, flushing: [])).base64EncodedString()) || exit 1
             nft -f - <<'RULES' || exit 1
-            \(after.updateScript(from: before) ?? "")
+            \(maps.table.updateScript(from: staged) ?? "")
             RULES
-            probe then ip netns exec p2 curl -sm10 10.96.0.7
-            probe host-node curl -sm10 192.0.2.1:30081
-            probe host-loopback curl -sm10 127.0.0.1:30081
-            probe pod-node ip netns exec p3 curl -sm10 192.0.2.1:30081
-            echo "outside-node: $(ip netns exec out curl -sm2 192.0.2.1:30081; echo $?)"
-            echo "host-cluster: $(curl -sm2 10.96.0.9; echo $?)"
-            ip -n out route add 198.51.100.7 via 192.0.2.1
-            probe pod-guarded ip netns exec p2 curl -sm10 198.51.100.7
-            echo "outside-guarded: $(ip netns exec out curl -sm2 198.51.100.7; echo $?)"
             """
-        )
-        // 28 is curl's: no answer at all.
-        #expect(
-            output.split(separator: "\n") == [
-                "first: p3", "then: p3", "host-node: p2", "host-loopback: p2", "pod-node: p2", "outside-node: 28",
-                "host-cluster: 28", "pod-guarded: p3", "outside-guarded: 28",
-            ]
-        )
     }
 
-    /// Two pods behind a bridge, and a machine outside; each pod's server answers with the pod's name.
-    private static let setUp = """
+    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: IPFamily.allCases, [true, false])
+    func connectionsReachTheEndpoints(family: IPFamily, isBridgeFiltered: Bool) throws {
+        var rules = ServiceRules.dualStack()
+        rules.unfilteredFamilies = isBridgeFiltered ? [] : [family]
+        let net = Network(family: family)
+        var (maps, known) = (ServiceMaps(rules), NftTable?.none)
+        var web = ServicePort("web", at: net.service(7), to: [net.pod(2), net.pod(3)])
+        (web.nodePort, web.externalAddresses) = (30080, [net.balancer])
+        var udp = web
+        (udp.transport, udp.port) = (.udp, 53)
+        maps.update(web.owner, ports: [web, udp])
+        maps.set(ServicePort("empty", at: net.service(8), to: []))
+        let first = Self.sync(&maps, from: &known)
+        web.endpoints.removeFirst()
+        maps.set(web)
+        let second = Self.sync(&maps, from: &known)
+        maps.update(web.owner, ports: [])
+        let (cluster, node) = (net.service(7), net.outer(1))
+        let output = try Self.run(
+            """
+            \(Self.setUp(net, isBridgeFiltered: isBridgeFiltered))
+            \(first)
+            probe host \(cluster) 80; probe host \(node) 30080; probe p2 \(cluster) 80; probe p2 \(node) 30080
+            probe out \(node) 30080; probe out \(net.balancer) 80
+            probe p2 \(cluster) 53 udp; probe out \(node) 30080 udp
+            probe host \(family == .ipv4 ? "127.0.0.1" : "::1") 30080
+            probe host \(net.service(8)) 80; probe host \(cluster) 81; probe p2 \(net.service(8)) 80
+            \(second)
+            probe host \(cluster) 80
+            \(Self.sync(&maps, from: &known))
+            nft list table inet martlet | grep -c -e 30080 -e 8080 -e '\(net.pod(3))'
+            """
+        )
+        let expected =
+            Array(repeating: "p2 p3", count: 8) + [family == .ipv4 ? "p2 p3" : "refused"]
+            + ["refused", "refused", "refused", "p3", "0"]
+        #expect(output.split(separator: "\n").map(String.init) == expected)
+    }
+
+    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: IPFamily.allCases)
+    func clientsKeepToEndpointsAndPoliciesAreForThoseOutside(family: IPFamily) throws {
+        let net = Network(family: family)
+        var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
+        var kept = ServicePort("kept", at: net.service(7), to: [net.pod(3)])
+        (kept.affinitySeconds, kept.nodePort) = (600, 30080)
+        var far = ServicePort("far", at: net.service(9), to: [net.pod(2)])
+        far.endpoints[0].isLocal = false
+        (far.nodePort, far.isInternalTrafficLocal, far.isExternalTrafficLocal) = (30081, true, true)
+        var mixed = ServicePort("mixed", at: net.service(11), to: [net.pod(2), net.pod(3)])
+        mixed.endpoints[0].isLocal = false
+        (mixed.nodePort, mixed.isExternalTrafficLocal) = (30082, true)
+        var guarded = ServicePort("guarded", at: net.service(10), to: [net.pod(3)])
+        (guarded.externalAddresses, guarded.guardedAddresses) = ([net.balancer], [net.balancer])
+        guarded.sourceRanges = maps.rules.podRanges.filter { $0.family == family }
+        maps.set(kept, far, mixed, guarded)
+        let first = Self.sync(&maps, from: &known)
+        kept.endpoints.append(.init(address: net.pod(2), port: 8080))
+        maps.set(kept)
+        let node = net.outer(1)
+        let output = try Self.run(
+            """
+            \(Self.setUp(net, isBridgeFiltered: true))
+            \(first)
+            probe p2 \(net.service(7)) 80
+            \(Self.sync(&maps, from: &known))
+            probe p2 \(net.service(7)) 80; probe p2 \(node) 30080
+            probe host \(node) 30081; probe p3 \(node) 30081
+            probe out \(node) 30082; probe host \(node) 30082; probe p2 \(net.balancer) 80
+            ip netns exec out python3 $work/probe.py \(node) 30082 source
+            export PATIENCE=0.3
+            probe out \(node) 30081; probe host \(net.service(9)) 80; probe out \(net.balancer) 80
+            """
+        )
+        let expected = ["p3", "p3", "p3", "p2", "p2", "p3", "p2 p3", "p3", "\(net.outer(2))", "lost", "lost", "lost"]
+        #expect(output.split(separator: "\n").map(String.init) == expected)
+    }
+
+    /// Two pods behind a bridge, and a machine outside.
+    private static func setUp(_ net: Network, isBridgeFiltered: Bool) -> String {
+        """
         set -u
-        export PATH=$PATH:/usr/sbin:/sbin
+        export PATH=/usr/bin:$PATH:/usr/sbin:/sbin
         mkdir -p /run/netns && mount -t tmpfs tmpfs /run/netns
         work=$(mktemp -d); trap 'rm -r $work' EXIT
+        \(Self.programs)
+        space() { ip netns add $1; ip netns exec $1 sysctl -qw net.ipv6.conf.default.accept_dad=0; }
+        sysctl -qw net.ipv6.conf.default.accept_dad=0 net.ipv6.conf.all.forwarding=1 net.ipv4.ip_forward=1 \\
+            net.ipv4.conf.all.route_localnet=1 net.bridge.bridge-nf-call-ip{,6}tables=\(isBridgeFiltered ? 1 : 0)
         ip link set lo up
-        ip link add br0 type bridge && ip addr add 10.244.0.1/24 dev br0 && ip link set br0 up
-        ip netns add out
+        ip link add br0 type bridge mcast_snooping 0; ip link set br0 address 02:00:00:00:00:01 up
+        ip addr add \(net.pod(1))/\(net.length) dev br0
+        space out
         ip link add up0 type veth peer name eth0 netns out
-        ip addr add 192.0.2.1/24 dev up0 && ip link set up0 up
-        ip -n out addr add 192.0.2.2/24 dev eth0 && ip -n out link set eth0 up
-        ip route add default via 192.0.2.2
-        for i in 2 3; do
-            ip netns add p$i
+        ip addr add \(net.outer(1))/\(net.length) dev up0 && ip link set up0 up
+        ip -n out addr add \(net.outer(2))/\(net.length) dev eth0 && ip -n out link set eth0 up
+        ip route add default via \(net.outer(2)); ip -n out route add \(net.balancer) via \(net.outer(1))
+        ip -n out route add \(net.pod(0))/\(net.length) via \(net.outer(1))
+        for address in \(net.pod(2)) \(net.pod(3)); do
+            i=${address: -1}; space p$i
             ip link add v$i type veth peer name eth0 netns p$i
             ip link set v$i master br0 up
             bridge link set dev v$i hairpin on
-            ip -n p$i addr add 10.244.0.$i/24 dev eth0
+            ip -n p$i addr add $address/\(net.length) dev eth0
             ip -n p$i link set eth0 up; ip -n p$i link set lo up
-            ip -n p$i route add default via 10.244.0.1
-            mkdir $work/p$i; echo p$i > $work/p$i/index.html
-            ip netns exec p$i busybox httpd -p 8080 -h $work/p$i
+            ip -n p$i route add default via \(net.pod(1))
+            ip netns exec p$i python3 $work/serve.py p$i >/dev/null
         done
-        sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.route_localnet=1
-        for i in 2 3; do for n in 1 2 3 4 5 6 7 8 9; do curl -sm1 -o /dev/null 10.244.0.$i:8080 && break; done; done
-        probe() {
-            name=$1; shift
-            echo "$name:" $(for n in $(seq 24); do "$@" || echo lost; done | sort -u)
+        """
+    }
+
+    /// Each pod's server answers with its name and the client's address; `probe` prints who answered 32 connections.
+    private static let programs = """
+        cat > $work/serve.py <<'PYTHON'
+        import os, select, socket, sys
+        tcp, udp = socket.socket(socket.AF_INET6), socket.socket(socket.AF_INET6, socket.SOCK_DGRAM)
+        tcp.bind(("::", 8080)); udp.bind(("::", 8080)); tcp.listen(64)
+        if os.fork(): sys.exit()
+        def answer(peer): return f"{sys.argv[1]} {peer[0].removeprefix('::ffff:')}".encode()
+        while True:
+            if udp in select.select([tcp, udp], [], [])[0]:
+                peer = udp.recvfrom(9)[1]; udp.sendto(answer(peer), peer)
+            else:
+                client, peer = tcp.accept(); client.send(answer(peer)); client.close()
+        PYTHON
+        cat > $work/probe.py <<'PYTHON'
+        import os, socket, sys
+        host, port, mode = (sys.argv[1:] + [""])[:3]
+        seen, sockets = set(), []
+        while len(sockets) < 32 and not seen & {"lost", "refused"}:
+            kind = socket.SOCK_DGRAM if mode == "udp" else socket.SOCK_STREAM
+            client = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, kind)
+            sockets.append(client); client.settimeout(float(os.environ.get("PATIENCE", 20)))
+            try:
+                client.connect((host, int(port)))
+                if mode == "udp": client.send(b"?")
+                seen.add(client.recv(99).decode().split()[mode == "source"])
+            except ConnectionRefusedError: seen.add("refused")
+            except TimeoutError: seen.add("lost")
+        print(*sorted(seen))
+        PYTHON
+        probe() { $([ $1 = host ] || echo ip netns exec $1) python3 $work/probe.py "${@:2}"; }
+        submit() {
+            python3 -c 'import base64, select, socket, sys
+        netfilter = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, 12)
+        netfilter.send(base64.b64decode(sys.argv[1]))
+        sys.exit(len(select.select([netfilter], [], [], 0)[0]))' $1
         }
         """
 

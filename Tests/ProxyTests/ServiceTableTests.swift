@@ -1,9 +1,14 @@
+import Core
 import KubernetesAPI
-import Proxy
+import KubernetesClient
 import Testing
 import Wire
 
+@testable import Proxy
+
 struct ServiceTableTests {
+    private let table = ServiceTable(nodeName: "n", zone: "a")
+
     private func service(_ change: (inout CoreV1.Service) -> Void = { _ in }) -> CoreV1.Service {
         var service = CoreV1.Service()
         service.metadata.namespace = "default"
@@ -40,19 +45,19 @@ struct ServiceTableTests {
     }
 
     @Test func readyEndpointsServe() {
-        let ports = ServiceTable.ports(
-            services: [self.service()],
-            slices: [self.slice([("10.244.0.3", true), ("10.244.0.2", nil), ("10.244.0.4", false)])],
-            nodeName: "n"
+        let ports = self.table.ports(
+            of: self.service(),
+            slices: [self.slice([("10.244.0.3", true), ("10.244.0.2", nil), ("10.244.0.4", false)])]
         )
         #expect(
             ports == [
                 ServicePort(
-                    namespace: "default",
-                    service: "web",
+                    owner: ObjectKey(namespace: "default", name: "web"),
                     port: 80,
-                    clusterAddresses: ["10.96.0.7"],
-                    endpoints: [.init(address: "10.244.0.2", port: 8080), .init(address: "10.244.0.3", port: 8080)]
+                    clusterAddress: .of("10.96.0.7"),
+                    endpoints: [
+                        .init(address: .of("10.244.0.2"), port: 8080), .init(address: .of("10.244.0.3"), port: 8080),
+                    ]
                 )
             ]
         )
@@ -63,8 +68,8 @@ struct ServiceTableTests {
         slice.endpoints[0].conditions.serving = true
         slice.endpoints[0].conditions.terminating = true
         slice.endpoints[2].conditions.terminating = true
-        let ports = ServiceTable.ports(services: [self.service()], slices: [slice], nodeName: "n")
-        #expect(ports.first?.endpoints.map(\.address) == ["10.244.0.2", "10.244.0.3"])
+        let ports = self.table.ports(of: self.service(), slices: [slice])
+        #expect(ports.first?.endpoints.map(\.address) == [.of("10.244.0.2"), .of("10.244.0.3")])
         #expect(ports.first?.endpoints.map(\.isEnding) == [true, false])
     }
 
@@ -76,22 +81,23 @@ struct ServiceTableTests {
                 $0.clientIP = CoreV1.ClientIPConfig { $0.timeoutSeconds = seconds }
             }
         }
-        let ports = ServiceTable.ports(services: [service], slices: [], nodeName: "n")
+        let ports = self.table.ports(of: service, slices: [])
         #expect(ports.first?.affinitySeconds == seconds ?? 10_800)
     }
 
-    @Test func headlessAndExternalNamesHaveNoPorts() {
+    @Test func headlessServicesExternalNamesAndThoseOfOtherProxiesHaveNoPorts() {
         let headless = self.service {
             $0.spec.clusterIP = "None"; $0.spec.clusterIPs = ["None"]
         }
         let external = self.service { $0.spec.type = "ExternalName" }
-        #expect(ServiceTable.ports(services: [headless, external], slices: [], nodeName: "n").isEmpty)
+        let foreign = self.service { $0.metadata.labels = ["service.kubernetes.io/service-proxy-name": "other"] }
+        for service in [headless, external, foreign] { #expect(self.table.ports(of: service, slices: []).isEmpty) }
     }
 
     @Test(arguments: ["10.0.0.1; flush ruleset", "::1", "1.2.3", "256.1.1.1", "", "1.2.3.+4"])
     func onlyAddressesReachTheScript(address: String) {
         let service = self.service { $0.spec.externalIPs = [address] }
-        let ports = ServiceTable.ports(services: [service], slices: [self.slice([(address, true)])], nodeName: "n")
+        let ports = self.table.ports(of: service, slices: [self.slice([(address, true)])])
         #expect(ports.first?.externalAddresses.isEmpty == true)
         #expect(ports.first?.endpoints.isEmpty == true)
     }
@@ -107,8 +113,8 @@ struct ServiceTableTests {
                 $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = text }]
             }
             let slice = self.slice([(text, true), ("10.244.0.2", true)])
-            let ports = ServiceTable.ports(services: [service], slices: [slice], nodeName: "n")
-            #expect(ports.first?.endpoints.map(\.address) == ["10.244.0.2"])
+            let ports = self.table.ports(of: service, slices: [slice])
+            #expect(ports.first?.endpoints.map(\.address) == [.of("10.244.0.2")])
             #expect(ports.first?.externalAddresses == [])
         }
     }
@@ -117,14 +123,14 @@ struct ServiceTableTests {
         let service = self.service {
             $0.spec.externalIPs = ["192.0.2.1"]
             $0.spec.loadBalancerSourceRanges = [" 203.0.113.0/24 ", "2001:db8::/32", "0.0.0.0/0; flush", "10.0.0.0/99"]
-            $0.status.loadBalancer.ingress = ["192.0.2.2", "10.96.0.7"].map { address in
+            $0.status.loadBalancer.ingress = ["192.0.2.2", "2001:db8::2"].map { address in
                 CoreV1.LoadBalancerIngress { $0.ip = address }
             }
         }
-        let port = ServiceTable.ports(services: [service], slices: [], nodeName: "n").first
-        #expect(port?.sourceRanges == ["203.0.113.0/24"])
-        #expect(port?.externalAddresses == ["192.0.2.1", "192.0.2.2"])
-        #expect(port?.guardedAddresses == ["192.0.2.2"])
+        let port = self.table.ports(of: service, slices: []).first
+        #expect(port?.sourceRanges.map(\.description) == ["203.0.113.0/24"])
+        #expect(port?.externalAddresses == [.of("192.0.2.1"), .of("192.0.2.2")])
+        #expect(port?.guardedAddresses == [.of("192.0.2.2")])
     }
 
     @Test func balancersThatAreProxiesAreNotSteppedOver() {
@@ -136,49 +142,51 @@ struct ServiceTableTests {
                 }
             }
         }
-        let ports = ServiceTable.ports(services: [service], slices: [], nodeName: "n")
-        #expect(ports.first?.externalAddresses == ["192.0.2.0", "192.0.2.2"])
+        let ports = self.table.ports(of: service, slices: [])
+        #expect(ports.first?.externalAddresses == [.of("192.0.2.0"), .of("192.0.2.2")])
     }
 
-    @Test func clusterAddressesWinOverExternalOnes() throws {
-        let dns = self.service {
-            $0.metadata.name = "dns"
-            $0.spec.clusterIP = "10.96.0.10"
-            $0.spec.clusterIPs = ["10.96.0.10"]
+    @Test func eachFamilyHasItsOwnPortsAndEndpoints() {
+        let service = self.service {
+            $0.spec.clusterIPs = ["fd00:96::7", "10.96.0.7"]
+            $0.spec.externalIPs = ["2001:db8::1", "192.0.2.1", "::ffff:192.0.2.1"]
         }
-        let thief = self.service {
-            $0.spec.externalIPs = ["10.96.0.10", "::ffff:10.96.0.10", "192.0.2.7"]
-            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "10.96.0.10" }]
-            // As a second address, which nobody has checked.
-            $0.spec.clusterIPs = ["10.96.0.8", "::ffff:10.96.0.10"]
-        }
-        // Whichever comes first.
-        for services in [[dns, thief], [thief, dns]] {
-            let ports = ServiceTable.ports(services: services, slices: [], nodeName: "n")
-            let stolen = try #require(ports.first { $0.service == "web" })
-            #expect(stolen.externalAddresses == ["192.0.2.7"])
-            #expect(stolen.clusterAddresses == ["10.96.0.8"])
-        }
+        var six = self.slice([("fd00:244::2", true), ("fe80::2", true), ("10.244.0.9", true)])
+        six.addressType = "IPv6"
+        let ports = self.table.ports(of: service, slices: [six, self.slice([("10.244.0.2", true)])])
+        #expect(ports.map(\.clusterAddress) == [.of("10.96.0.7"), .of("fd00:96::7")])
+        #expect(ports.map(\.externalAddresses) == [[.of("192.0.2.1")], [.of("2001:db8::1")]])
+        #expect(ports.map { $0.endpoints.map(\.address) } == [[.of("10.244.0.2")], [.of("fd00:244::2")]])
+        // As a second address, which nobody has checked.
+        let thief = self.service { $0.spec.clusterIPs = ["10.96.0.8", "::ffff:10.96.0.10"] }
+        #expect(self.table.ports(of: thief, slices: []).map(\.clusterAddress) == [.of("10.96.0.8")])
     }
 
-    /// The API server listens at the node's address, which may be an external address at other ports. Whoever writes
-    /// endpoints of another service takes nothing away by them.
-    @Test(arguments: [("kubernetes", []), ("other", ["192.0.2.1"])])
-    func externalAddressesLeadNobodyAwayFromTheAPIServer(name: String, left: [String]) throws {
-        var port = CoreV1.ServicePort()
-        port.name = "api"
-        port.port = 8080
-        let server = self.service { $0.metadata.name = name }
-        let thief = self.service {
-            $0.metadata.name = "thief"
-            $0.spec.clusterIPs = ["10.96.0.8"]
-            $0.spec.externalIPs = ["192.0.2.1"]
-            $0.spec.ports.append(port)
+    @Test func anEndpointOfTwoSlicesCountsOnceAndAsReady() {
+        var ending = self.slice([("10.244.0.2", false)])
+        ending.endpoints[0].conditions.serving = true
+        ending.endpoints[0].conditions.terminating = true
+        let ports = self.table.ports(of: self.service(), slices: [ending, self.slice([("10.244.0.2", true)])])
+        #expect(ports.first?.endpoints == [.init(address: .of("10.244.0.2"), port: 8080)])
+    }
+
+    @Test(
+        arguments: [
+            ("a", ["a", "b", "a"], [1, 3]), ("b", ["a", "b", "a"], [2]), ("c", ["a", "b", "a"], [1, 2, 3]),
+            (nil, ["a", "b", "a"], [1, 2, 3]), ("a", ["a", "b", nil], [1, 2, 3]), ("a", [nil, "b", "a"], [1, 2, 3]),
+        ] as [(String?, [String?], [UInt8])]
+    )
+    func hintsCountIfAllHaveSomeAndOneIsForTheZone(zone: String?, hints: [String?], expected: [UInt8]) throws {
+        var slice = self.slice((1...3).map { ("10.244.0.\($0)", true) })
+        for (index, name) in hints.enumerated() {
+            guard let name else { continue }
+            let zones = [DiscoveryV1.ForZone { $0.name = name }]
+            slice.endpoints[index].hints = DiscoveryV1.EndpointHints { $0.forZones = zones }
         }
-        var slice = self.slice([("192.0.2.1", true)])
-        slice.metadata.labels = [ServiceTable.serviceNameLabel: name]
-        let ports = ServiceTable.ports(services: [server, thief], slices: [slice], nodeName: "n")
-        #expect(ports.filter { $0.service == "thief" }.map(\.port) == [80, 8080])
-        #expect(ports.filter { $0.service == "thief" }.map(\.externalAddresses) == [["192.0.2.1"], left])
+        let table = ServiceTable(nodeName: "n", zone: zone)
+        var port = try #require(table.ports(of: self.service(), slices: [slice]).first)
+        #expect(port.internalEndpoints.map { $0.address.bytes[3] } == expected)
+        port.isInternalTrafficLocal = true
+        #expect(port.internalEndpoints.count == 3)
     }
 }

@@ -193,12 +193,16 @@ struct NodeComponents: Sendable {
     private func runProxy() async throws {
         var configuration = ProxyConfiguration(
             nodeName: self.options.nodeName,
-            podCIDR: self.options.podRange.description,
-            nodePodCIDR: self.options.nodePodRange.description
+            podRanges: self.options.podRanges,
+            nodePodRanges: self.options.nodePodRanges
         )
+        // A cluster with other ports is a second one on its machine.
+        if self.options.kubeletPort == 10250 {
+            (configuration.healthPort, configuration.metricsPort) = ProxyConfiguration.standardPorts
+        }
         configuration.tableName = self.options.tableName
         if self.options.endpoint != nil, !self.options.skippedPhases.contains(.dns) {
-            configuration.localSlice = DefaultObjects(options: self.options).dnsSlice
+            configuration.localSlices = [DefaultObjects(options: self.options).dnsSlice]
         }
         try await ServiceProxy(
             configuration: configuration,

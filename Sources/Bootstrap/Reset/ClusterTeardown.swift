@@ -56,7 +56,10 @@ struct ClusterTeardown {
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
-            try await NftClient().remove(table: self.options.tableName)
+            // That of `ip` is an earlier version's, or that of the host of local nodes.
+            for family in [NftTable.Family.inet, .ip] {
+                try await NftClient().remove(table: self.options.tableName, family: family)
+            }
             try await NftClient().remove(table: self.options.policyTableName, family: .inet)
             try await HostPortRules.remove()
         }

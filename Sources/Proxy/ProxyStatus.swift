@@ -1,0 +1,116 @@
+internal import Core
+
+/// The proxy's health and metrics, in kube-proxy's terms. Pure.
+struct ProxyStatus: Sendable {
+    /// The time that a change may wait for the kernel before the proxy is unhealthy.
+    private static let patience = Duration.seconds(60)
+    private static let bounds = (0..<15).map { 0.001 * Double(1 << $0) }
+
+    /// The changes to objects of one kind.
+    struct Changes {
+        var total = 0
+        var pending = 0
+    }
+
+    var services = Changes()
+    var endpoints = Changes()
+    var failures = 0
+    var deletedConnections = 0
+    /// False while the node is being deleted: load balancers then drain it.
+    var isNodeEligible = true
+    /// The answers of `/healthz` and `/livez`, counted by their status.
+    private var answers: [String: [Int: Int]] = [:]
+    private var lastQueued: Instant?
+    private var lastSynced: Instant?
+    /// The steady time since which something has been waiting for the kernel.
+    private var waitingSince: Instant?
+    private var durations = (
+        all: Histogram(bounds: Self.bounds), full: Histogram(bounds: Self.bounds),
+        partial: Histogram(bounds: Self.bounds)
+    )
+
+    /// Notes that the kernel is behind.
+    mutating func didQueue(now: Instant, steady: Instant) {
+        self.lastQueued = now
+        if self.waitingSince == nil { self.waitingSince = steady }
+    }
+
+    /// Notes that the kernel has caught up.
+    mutating func didSync(in duration: Duration, isFull: Bool, now: Instant) {
+        (self.lastSynced, self.waitingSince) = (now, nil)
+        (self.services.pending, self.endpoints.pending) = (0, 0)
+        let seconds = duration / .seconds(1)
+        self.durations.all.record(seconds)
+        if isFull { self.durations.full.record(seconds) } else { self.durations.partial.record(seconds) }
+    }
+
+    /// Notes that the kernel was not behind after all.
+    mutating func didFindNoChange() {
+        self.waitingSince = nil
+    }
+
+    func isHealthy(at steady: Instant) -> Bool {
+        self.waitingSince.map { steady - $0 < Self.patience } ?? true
+    }
+
+    /// The answer of the health port; only `/healthz`, not `/livez`, fails for a node that is being deleted.
+    mutating func answer(_ path: String, now: Instant, steady: Instant) -> HealthCheckServers.Answer {
+        guard path == "/healthz" || path == "/livez" else { return .notFound }
+        let isForBalancers = path == "/healthz"
+        let status = self.isHealthy(at: steady) && (self.isNodeEligible || !isForBalancers) ? 200 : 503
+        self.answers[path, default: [:]][status, default: 0] += 1
+        let text =
+            "{\"lastUpdated\": \"\(Self.text(self.lastSynced))\",\"currentTime\": \"\(Self.text(now))\""
+            + (isForBalancers ? ", \"nodeEligible\": \(self.isNodeEligible)}" : "}")
+        return .init(status: status, contentType: "application/json", text: text)
+    }
+
+    /// The answer of the metrics port.
+    func metricsAnswer(_ path: String) -> HealthCheckServers.Answer {
+        switch path {
+        case "/metrics": .init(contentType: "text/plain; version=0.0.4; charset=utf-8", text: self.metrics)
+        case "/healthz": .init(text: "ok")
+        case "/proxyMode": .init(text: "nftables")
+        default: .notFound
+        }
+    }
+
+    private var metrics: String {
+        var writer = MetricsWriter()
+        let prefix = "kubeproxy_sync_proxy_rules"
+        for (name, kind, histogram) in [
+            ("", "any", self.durations.all), ("_full", "a full", self.durations.full),
+            ("_partial", "a partial", self.durations.partial),
+        ] {
+            let help = "Latency of \(kind) sync of the rules, in seconds."
+            writer.add("kubeproxy_sync\(name)_proxy_rules_duration_seconds", help, [("", histogram)])
+        }
+        for (name, event, instant) in [("", "done", self.lastSynced), ("_queued", "queued", self.lastQueued)] {
+            let seconds = Double(instant?.nanosecondsSinceEpoch ?? 0) / 1e9
+            writer.add("\(prefix)_last\(name)_timestamp_seconds", .gauge, "Time of the last sync \(event).", seconds)
+        }
+        for (name, changes) in [("service", self.services), ("endpoint", self.endpoints)] {
+            writer.add("\(prefix)_\(name)_changes_total", .counter, "Changes of \(name)s.", changes.total)
+            writer.add("\(prefix)_\(name)_changes_pending", .gauge, "Changes of \(name)s not synced.", changes.pending)
+        }
+        writer.add("\(prefix)_nftables_sync_failures_total", .counter, "Failed syncs.", self.failures)
+        writer.add(
+            "kubeproxy_conntrack_reconciler_deleted_entries_total",
+            .counter,
+            "Stale conntrack entries deleted.",
+            self.deletedConnections
+        )
+        for name in ["healthz", "livez"] {
+            let counts = (self.answers["/\(name)"] ?? [:]).sorted { $0.key < $1.key }
+                .map { (MetricsWriter.label("code", "\($0.key)"), $0.value) }
+            writer.add("kubeproxy_proxy_\(name)_total", .counter, "Answers of /\(name) by HTTP status.", counts)
+        }
+        return writer.text
+    }
+
+    /// A time as Go prints it, to the second.
+    private static func text(_ instant: Instant?) -> String {
+        let text = TimeText.encode(seconds: instant?.secondsSinceEpoch ?? TimeText.range.lowerBound)
+        return "\(text.prefix(10)) \(text.dropFirst(11).prefix(8)) +0000 UTC"
+    }
+}

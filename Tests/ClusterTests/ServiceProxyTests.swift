@@ -1,0 +1,73 @@
+import Testing
+
+/// The service proxy in a cluster, with the node's own processes as clients and endpoints.
+struct ServiceProxyTests {
+    private static let isPossible =
+        IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl") && IsolatedMachine.has("python3")
+
+    @Test(.enabled(if: isPossible)) func flowsMoveOnAndTheTableOfAFormerVersionGoes() throws {
+        let output = try IsolatedMachine.run(
+            """
+            \(Self.helpers)
+            timeout 100 $M up $F --detach >/dev/null
+            k create -f - >/dev/null <<YAML
+            apiVersion: v1
+            kind: Service
+            metadata: {name: echo}
+            spec: {type: NodePort, clusterIP: 10.96.0.77, ports: [{port: 7, nodePort: 30007, protocol: UDP}]}
+            YAML
+            echo "== flows"
+            for port in 7001 7002; do slice $port; both $port && echo $port; done
+            echo "== restart"
+            table=$(nft list tables inet | cut -d ' ' -f 3)
+            $M stop $F >/dev/null
+            nft "table ip $table { chain old { type nat hook output priority -101
+                udp dport 7 dnat to 192.0.2.1:7001; }; }"
+            conntrack -F 2>/dev/null; ask 10.96.0.77 7
+            timeout 100 $M up $F --detach >/dev/null
+            both 7002 && nft list tables ip | wc -l
+            echo "== health"
+            until_true curl -sf 192.0.2.1:10256/healthz; curl -s 192.0.2.1:10256/healthz | jq .nodeEligible
+            curl -s 127.0.0.1:10249/metrics | grep -c '^kubeproxy_sync_proxy_rules_duration_seconds_count'
+            k taint nodes --all ToBeDeletedByClusterAutoscaler:NoSchedule >/dev/null
+            code() { curl -s -o /dev/null -w '%{http_code}\\n' 192.0.2.1:10256/$1; }
+            until_true prints 503 code healthz; code healthz; code livez
+            echo "== deleted"
+            flows() { conntrack -L -p udp 2>/dev/null | grep -c sport=7002; }
+            ask 10.96.0.77 7; k delete service echo >/dev/null; until_true prints 0 flows; flows
+            echo "== reset"; nft add table ip $table; $M reset $F >/dev/null; nft list ruleset
+            """
+        )
+        #expect(output["flows"] == "7001\n7002", "\(output)")
+        #expect(output["restart"] == "7001\n0", "\(output)")
+        #expect(output["health"] == "true\n1\n503\n200", "\(output)")
+        #expect(output["deleted"] == "7002\n0", "\(output)")
+        #expect(output["reset"] == "", "\(output)")
+    }
+
+    /// Servers that answer with their ports, and a client that keeps its own, and so its conntrack entry.
+    private static let helpers = """
+        for port in 7001 7002; do
+            python3 -c 'import socket, sys
+        server = socket.socket(type=socket.SOCK_DGRAM); server.bind(("192.0.2.1", int(sys.argv[1])))
+        while True: server.sendto(sys.argv[1].encode(), server.recvfrom(9)[1])' $port >/dev/null 2>&1 &
+        done
+        ask() {
+            python3 -c 'import socket, sys
+        client = socket.socket(type=socket.SOCK_DGRAM); client.bind(("", 20000 + int(sys.argv[2])))
+        client.settimeout(3); client.sendto(b"?", (sys.argv[1], int(sys.argv[2]))); print(client.recv(9).decode())' "$@"
+        }
+        prints() { local text=$1; shift; [ "$("$@")" = "$text" ]; }
+        both() { until_true prints $1 ask 10.96.0.77 7 && until_true prints $1 ask 192.0.2.1 30007; }
+        slice() {
+            k apply -f - >/dev/null <<YAML
+        apiVersion: discovery.k8s.io/v1
+        kind: EndpointSlice
+        metadata: {name: echo, labels: {kubernetes.io/service-name: echo}}
+        addressType: IPv4
+        endpoints: [{addresses: [192.0.2.1]}]
+        ports: [{name: "", port: $1, protocol: UDP}]
+        YAML
+        }
+        """
+}
