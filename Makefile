@@ -22,7 +22,7 @@ endif
 RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES)
 UP_FLAGS ?=
 
-.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -133,6 +133,10 @@ bench-node: test-deps release ## Print this runtime's costs and times beside tho
 bench-cluster: test-deps release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
+
+bench-network: test-deps release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
+	$(call install,python3 openssl)
+	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 
 soak: release ## Create and delete RATE pods a second on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
 	$(SUDO) .build/release/martlet bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) $(if $(BESIDE),--beside $(BESIDE))
