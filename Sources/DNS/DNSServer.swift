@@ -2,15 +2,12 @@ package import Core
 internal import DNSMessages
 internal import KubernetesAPI
 package import KubernetesClient
-internal import Linux
 package import Logging
 internal import Synchronization
+internal import Wire
 
 /// The cluster's DNS server: answers for services and pods, and asks others for all other names.
 package struct DNSServer: Sendable {
-    /// The delay for batching changes before the zone is rebuilt.
-    private static let gatheringTime = Duration.milliseconds(20)
-
     private let configuration: DNSConfiguration
     private let client: KubernetesClient
     private let clock: any WallClock
@@ -34,74 +31,61 @@ package struct DNSServer: Sendable {
 
     /// Serves until cancelled; from the first moment on for other names, for the cluster's once they are known.
     package func run() async throws {
-        let informers = SharedInformers(client: self.client, clock: self.clock, seed: self.seed, logger: self.logger)
-        let services = try informers.informer(CoreV1.Service.self)
-        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self)
-        let (bell, ring) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        services.onChange { _, _ in ring.yield() }
-        slices.onChange { _, _ in ring.yield() }
-        let domain = self.configuration.domain
-        let zone = ZoneBox(ClusterZone(unknown: domain))
-        let resolver = ResolverFile(
-            path: self.configuration.resolverPath,
-            ignoring: self.configuration.ignoredServers
-        )
-        let listener = DNSListener(
-            address: self.configuration.address,
-            port: self.configuration.port,
-            permission: QueryPermission(QueryPermission.loopback + self.configuration.clients),
-            responder: QueryResponder(
-                zone: zone,
-                forwarder: Forwarder(clock: self.clock) { resolver.servers(now: self.clock.steady()) }
+        let (addresses, port) = (self.configuration.addresses, self.configuration.port)
+        let ignored =
+            self.configuration.ignoredServers.map { UpstreamServer(address: $0.description) }
+            + addresses.map { UpstreamServer(address: $0.description, port: port) }
+        let responder = QueryResponder(
+            NameService(zone: ClusterZone(domain: WireName(self.configuration.domain))),
+            forwarder: Forwarder(
+                resolver: ResolverFile(path: self.configuration.resolverPath),
+                ignoring: Set(ignored),
+                clock: self.clock
             )
         )
+        let permission = QueryPermission(QueryPermission.loopback + self.configuration.clients)
+        let listener = DNSListener(addresses: addresses, port: port, permission: permission, responder: responder)
+        let corefile = CorefileWatch(
+            responder: responder,
+            configuration: self.configuration,
+            client: self.client,
+            logger: self.logger
+        )
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addPart("informers") { try await informers.run() }
             group.addPart("listener") { try await listener.run() }
-            group.addPart("zone") {
-                await informers.waitForSync()
-                ring.yield()
-                for await _ in bell {
-                    try await self.clock.sleep(for: Self.gatheringTime)
-                    zone.current = ClusterZone(domain: domain, services: services.list(), slices: slices.list())
-                }
-            }
+            group.addPart("Services") { try await self.followServices(for: responder) }
+            group.addPart("EndpointSlices") { try await self.followSlices(for: responder) }
+            group.addPart("Corefile") { try await corefile.run(seed: self.seed &+ 2) }
             try await group.next()
         }
     }
-}
 
-/// The servers that a resolv.conf(5) names, as it says them by now: a machine that changes networks gets other ones.
-///
-/// State: `Mutex`.
-final class ResolverFile: Sendable {
-    /// Cache TTL of the file's contents.
-    private static let age = Duration.seconds(5)
-
-    private struct State {
-        var servers: [UpstreamServer] = []
-        var readAt: Instant?
+    private func followServices(for responder: QueryResponder) async throws {
+        let feed = try ObjectFeed(of: CoreV1.Service.self, client: self.client) { ZoneEntry($0) }
+        try await feed.run(clock: self.clock, seed: self.seed, logger: self.logger) { change in
+            responder.service.withLock { service in
+                switch change {
+                case .replace(let all): service.answers.zone.replaceServices(all.compactMap(\.self))
+                case .upsert(let entry?): service.answers.zone.setService(entry, for: entry.key)
+                case .remove(let entry?): service.answers.zone.setService(nil, for: entry.key)
+                case .upsert(nil), .remove(nil): break
+                }
+            }
+        }
     }
 
-    private let path: String
-    private let ignored: Set<String>
-    private let state = Mutex(State())
-
-    /// - Parameter ignored: addresses of servers that are never asked, as they would ask this one in turn.
-    init(path: String, ignoring ignored: Set<String>) {
-        self.path = path
-        self.ignored = ignored
-    }
-
-    /// The servers to ask, in order. While the file cannot be read they are those that it named before.
-    func servers(now: Instant) -> [UpstreamServer] {
-        self.state.withLock { state in
-            if let readAt = state.readAt, now - readAt < Self.age { return state.servers }
-            state.readAt = now
-            guard let bytes = try? Files.read(self.path) else { return state.servers }
-            state.servers = UpstreamServer.all(inResolvConf: String(decoding: bytes, as: UTF8.self))
-                .filter { !self.ignored.contains($0.address) }
-            return state.servers
+    private func followSlices(for responder: QueryResponder) async throws {
+        let feed = try ObjectFeed(of: DiscoveryV1.EndpointSlice.self, client: self.client) { slice in
+            (name: "\(slice.metadata.namespace)/\(slice.metadata.name)", entry: ZoneEntry(slice))
+        }
+        try await feed.run(clock: self.clock, seed: self.seed &+ 1, logger: self.logger) { change in
+            responder.service.withLock { service in
+                switch change {
+                case .replace(let all): service.answers.zone.replaceSlices(all)
+                case .upsert(let slice): service.answers.zone.setSlice(slice.entry, named: slice.name)
+                case .remove(let slice): service.answers.zone.setSlice(nil, named: slice.name)
+                }
+            }
         }
     }
 }

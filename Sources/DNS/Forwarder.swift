@@ -5,48 +5,101 @@ internal import NIOPosix
 internal import Synchronization
 
 /// Asks upstream servers. Each question goes out from a port of its own with an id of its own, so that nobody who does
-/// not see it can answer it.
+/// not see it can answer it (RFC 5452).
+///
+/// State: `Mutex`.
 final class Forwarder: Sendable {
+    /// An upstream server's answer.
+    struct Response {
+        let message: DNSMessage
+        /// The AD bit.
+        let isAuthentic: Bool
+        let server: UpstreamServer
+        let duration: Duration
+    }
+
     /// Timeout for one upstream server.
     private static let timeout = Duration.seconds(2)
     private static let connectTimeout = TimeAmount.seconds(2)
-    /// Maximum number of queries in flight; further ones are answered with a failure.
-    private static let openQuestionsMax = 1000
+    /// The servers that are tried for one question; its client has given up by then.
+    private static let attemptsMax = 3
+    /// The time for which a server that gave no answer is asked last.
+    private static let disgrace = Duration.seconds(30)
 
-    private let upstreams: @Sendable () -> [UpstreamServer]
-    private let clock: any WallClock
-    private let openQuestions = Atomic<Int>(0)
+    let clock: any WallClock
+    private let resolver: ResolverFile
+    private let ignored: Set<UpstreamServer>
+    private let failures = Mutex<[UpstreamServer: Instant]>([:])
 
-    /// - Parameter upstreams: the servers to ask, in order, as they are at that moment.
-    init(clock: any WallClock, upstreams: @escaping @Sendable () -> [UpstreamServer]) {
-        self.upstreams = upstreams
+    /// - Parameter ignored: servers that are never asked, as they would ask this one in turn.
+    init(resolver: ResolverFile, ignoring ignored: Set<UpstreamServer> = [], clock: any WallClock) {
+        self.resolver = resolver
+        self.ignored = ignored
         self.clock = clock
     }
 
-    /// The answer to the query `bytes`, as it came; nil when no server gave one.
-    func answer(_ bytes: [UInt8], overTCP: Bool) async -> [UInt8]? {
-        guard bytes.count >= 12, self.openQuestions.add(1, ordering: .relaxed).newValue <= Self.openQuestionsMax else {
-            self.openQuestions.subtract(1, ordering: .relaxed)
-            return nil
-        }
-        defer { self.openQuestions.subtract(1, ordering: .relaxed) }
-        for upstream in self.upstreams() {
-            var query = bytes
-            query[0] = .random(in: 0...255)
-            query[1] = .random(in: 0...255)
-            let question = query
-            let answer = await self.firstWithin(Self.timeout) {
-                overTCP
-                    ? try await Self.askOverTCP(question, upstream) : try await Self.askOverUDP(question, upstream)
+    /// The answer of the first of a route's servers that gives one.
+    func ask(_ question: UpstreamQuestion, by route: Corefile.Route) async -> Response? {
+        for server in self.servers(of: route).prefix(Self.attemptsMax) where !Task.isCancelled {
+            let start = self.clock.steady()
+            let bytes = await self.firstWithin(Self.timeout) {
+                try await Self.ask(question, of: server, overTCP: route.forcesTCP)
             }
-            if var answer, answer.count >= 12 {
-                answer[0] = bytes[0]
-                answer[1] = bytes[1]
-                return answer
+            guard let bytes, let message = try? DNSMessage(bytes: bytes), message.questions.count == 1 else {
+                self.failures.withLock { $0[server] = start }
+                continue
             }
-            if Task.isCancelled { return nil }
+            let duration = self.clock.steady() - start
+            return Response(message: message, isAuthentic: bytes[3] & 0x20 != 0, server: server, duration: duration)
         }
         return nil
+    }
+
+    /// The servers of a route, in the order in which they are asked now.
+    func servers(of route: Corefile.Route) -> [UpstreamServer] {
+        let now = self.clock.steady()
+        var servers = route.servers + (route.usesResolverFile ? self.resolver.servers(now: now) : [])
+        servers.removeAll(where: self.ignored.contains)
+        if !route.isSequential { servers.shuffle() }
+        let failures = self.failures.withLock { failures in
+            failures = failures.filter { now - $0.value < Self.disgrace }
+            return failures
+        }
+        let failed = servers.compactMap { server in failures[server].map { (server: server, at: $0) } }
+        return servers.filter { failures[$0] == nil } + failed.sorted { $0.at < $1.at }.map(\.server)
+    }
+
+    private static func ask(
+        _ question: UpstreamQuestion,
+        of server: UpstreamServer,
+        overTCP: Bool,
+        withExtensions: Bool = true
+    ) async throws -> [UInt8]? {
+        let query = question.query(id: .random(in: 0...UInt16.max), hasExtensions: withExtensions)
+        guard let answer = try await (overTCP ? Self.askOverTCP(query, server) : Self.askOverUDP(query, server)) else {
+            return nil
+        }
+        // A server that knows no EDNS says so by FORMERR (RFC 6891 §7); a truncated answer is had whole over TCP.
+        if withExtensions, answer[3] & 0xF == DNSResponseCode.formatError.rawValue {
+            return try await Self.ask(question, of: server, overTCP: overTCP, withExtensions: false)
+        }
+        guard !overTCP, answer[2] & 0x02 != 0 else { return answer }
+        return try await Self.ask(question, of: server, overTCP: true, withExtensions: withExtensions)
+    }
+
+    /// True for a response with the query's id and its question, which only a refusal of its form may leave out.
+    static func isAnswer(_ answer: [UInt8], to query: [UInt8]) -> Bool {
+        guard answer.count >= DNSQuery.nameOffset, answer[number: 0] == query[number: 0], answer[2] & 0x80 != 0 else {
+            return false
+        }
+        guard answer[number: 4] != 0 else { return answer[3] & 0xF == DNSResponseCode.formatError.rawValue }
+        // Both are read as queries without records, which compares their names in lower case.
+        let questions = [answer, query].map { message -> UpstreamQuestion? in
+            var question = DNSQuery()
+            question.bytes = [0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0] + message.dropFirst(DNSQuery.nameOffset)
+            return question.read() == .wellFormed ? UpstreamQuestion(name: question.name, type: question.type) : nil
+        }
+        return questions[0] != nil && questions[0] == questions[1]
     }
 
     private func firstWithin(
@@ -80,9 +133,7 @@ final class Forwarder: Sendable {
             for try await envelope in inbound {
                 let answer = Array(envelope.data.readableBytesView)
                 // What does not answer this question is passed over: it may be forged.
-                if answer.count >= 12, answer[0] == query[0], answer[1] == query[1], answer[2] & 0x80 != 0 {
-                    return answer
-                }
+                if Self.isAnswer(answer, to: query) { return answer }
             }
             return nil
         }
@@ -101,7 +152,7 @@ final class Forwarder: Sendable {
             var frames = StreamFrames()
             for try await chunk in inbound {
                 frames.append(chunk)
-                if let answer = frames.next() { return answer }
+                if let answer = frames.next() { return Self.isAnswer(answer, to: query) ? answer : nil }
             }
             return nil
         }

@@ -10,32 +10,32 @@ final class QueryPermission: Sendable {
     private static let ownAddressesAge = TimeAmount.seconds(1)
 
     private struct Own {
-        var addresses: Set<IPAddress> = []
+        var addresses: Set<UInt128> = []
         var readAt: NIODeadline?
     }
 
     static let loopback = ["127.0.0.0/8", "::1/128"].compactMap { CIDR($0) }
 
-    private let blocks: [CIDR]
+    private let blocks: [(network: UInt128, hostBits: Int)]
     private let readOwnAddresses: @Sendable () -> [SocketAddress]
     private let own = Mutex(Own())
 
     init(_ blocks: [CIDR], readOwnAddresses: @escaping @Sendable () -> [SocketAddress] = machineAddresses) {
-        self.blocks = blocks
+        self.blocks = blocks.map { (UInt128(mapping: $0.address.bytes), $0.hostBits) }
         self.readOwnAddresses = readOwnAddresses
     }
 
-    func includes(_ client: SocketAddress?, now: NIODeadline = .now()) -> Bool {
-        guard let address = client.flatMap(IPAddress.init(_:)) else { return false }
-        return self.blocks.contains { $0.contains(address) } || self.isOwn(address, now: now)
+    /// - Parameter client: an address as `UInt128(mapping:)` has it.
+    func includes(_ client: UInt128, now: @autoclosure () -> NIODeadline = .now()) -> Bool {
+        self.blocks.contains { ($0.network ^ client) >> $0.hostBits == 0 } || self.isOwn(client, now: now())
     }
 
     /// Addresses come and go, so they are read anew for one that is unknown; not for every packet of a flood.
-    private func isOwn(_ address: IPAddress, now: NIODeadline) -> Bool {
+    private func isOwn(_ address: UInt128, now: NIODeadline) -> Bool {
         self.own.withLock { own in
             if own.addresses.contains(address) { return true }
             if let readAt = own.readAt, now - readAt < Self.ownAddressesAge { return false }
-            own.addresses = Set(self.readOwnAddresses().compactMap(IPAddress.init(_:)))
+            own.addresses = Set(self.readOwnAddresses().compactMap(UInt128.init(mapping:)))
             own.readAt = now
             return own.addresses.contains(address)
         }

@@ -1,66 +1,134 @@
+internal import Core
 internal import DNSMessages
+internal import Synchronization
 
-/// Answers queries from the zone, or with an upstream server's help.
-struct QueryResponder: Sendable {
-    let zone: ZoneBox
-    let forwarder: Forwarder
+/// Answers queries as the `NameService` decides, with upstream servers' help where it must.
+///
+/// State: `Mutex`, which the watches write and every query takes.
+final class QueryResponder: Sendable {
+    /// The longest chain of aliases and rewrites that is followed.
+    private static let aliasesMax = 8
 
-    /// The answer that needs nobody else; nil where `completeAnswer` must ask.
-    func immediateAnswer(_ bytes: [UInt8], sizeBytesMax: Int?) -> ImmediateAnswer {
-        switch QueryDecision(bytes, zone: self.zone.current) {
-        case .ignore: .none
-        case .reply(let response): .reply(Self.encode(response, query: bytes, sizeBytesMax: sizeBytesMax))
-        case .forward, .complete: .needsUpstream
-        }
+    let service: Mutex<NameService>
+    let clock: any WallClock
+    private let forwarder: Forwarder
+    /// The queries that wait for upstream servers.
+    private let waiting: ClientQuota
+    /// The questions that are being asked, with the further queries that wait for the same answer.
+    private let asked = Mutex<[UpstreamQuestion: [CheckedContinuation<PreparedAnswer?, Never>]]>([:])
+
+    init(_ service: NameService, forwarder: Forwarder, waitingMax: Int = 1000) {
+        self.service = Mutex(service)
+        self.forwarder = forwarder
+        self.clock = forwarder.clock
+        self.waiting = ClientQuota(countMax: waitingMax)
     }
 
-    enum ImmediateAnswer {
-        case none
-        case reply([UInt8])
-        case needsUpstream
-    }
-
-    /// The answer for which an upstream server is asked; a failure when none gives one.
-    func completeAnswer(_ bytes: [UInt8], overTCP: Bool) async -> [UInt8]? {
-        let limit: Int? = overTCP ? DNSMessage.sizeBytesMax : nil
-        switch QueryDecision(bytes, zone: self.zone.current) {
-        case .ignore:
-            return nil
-        case .reply(let response):
-            return Self.encode(response, query: bytes, sizeBytesMax: limit)
-        case .forward:
-            if let answer = await self.forwarder.answer(bytes, overTCP: overTCP) { return answer }
-            let failure = (try? DNSMessage(bytes: bytes))?.makeResponse(.serverFailure)
-            return failure.map { Self.encode($0, query: bytes, sizeBytesMax: limit) }
-        case .complete(var response, let question):
-            var query = DNSMessage(id: 0)
-            query.recursionDesired = true
-            query.questions = [question]
-            if let answer = await self.forwarder.answer(query.bytes(), overTCP: overTCP),
-                let message = try? DNSMessage(bytes: answer)
-            {
-                response.answers += message.answers
+    /// Writes the reply, or returns the errand for it, with which `complete` must then be called.
+    func respond(to exchange: inout DNSExchange, now: Instant) -> NameService.Outcome {
+        self.service.withLock { service in
+            var outcome = service.respond(to: &exchange, now: now)
+            if case .pending = outcome, !self.waiting.admit(exchange.client) {
+                exchange.reply.finish(.refused, to: exchange.query)
+                service.metrics.rejections += 1
+                outcome = .answered
             }
-            return Self.encode(response, query: bytes, sizeBytesMax: limit)
+            if case .answered = outcome { service.metrics.count(exchange) }
+            return outcome
         }
     }
 
-    /// The answer to a client that is not served; nil to what is no query. It is never longer than the query, so that
-    /// nobody is flooded by it.
-    func refusal(of bytes: [UInt8]) -> [UInt8]? {
-        guard var query = try? DNSMessage(bytes: bytes), !query.isResponse else { return nil }
-        query.extensions = nil
-        var response = query.makeResponse(.refused)
-        response.recursionAvailable = false
-        let answer = response.bytes()
-        return answer.count <= bytes.count ? answer : nil
+    /// Writes the reply that `respond` has left pending.
+    func complete(_ exchange: inout DNSExchange, by errand: NameService.Errand) async {
+        let start = self.clock.steady()
+        await self.run(errand, for: &exchange, aliases: 0)
+        self.waiting.release(exchange.client)
+        self.service.withLock { service in
+            service.metrics.count(exchange)
+            service.metrics.record(self.clock.steady() - start)
+        }
     }
 
-    /// Over UDP an answer must fit what the peer said it takes (RFC 6891 §6.2.3).
-    private static func encode(_ response: DNSMessage, query: [UInt8], sizeBytesMax: Int?) -> [UInt8] {
-        if let sizeBytesMax { return response.bytes(sizeBytesMax: sizeBytesMax) }
-        let offered = (try? DNSMessage(bytes: query))?.extensions?.udpSizeBytesMax
-        let limit = min(max(Int(offered ?? 0), DNSMessage.plainUDPSizeBytesMax), 1232)
-        return response.bytes(sizeBytesMax: limit)
+    /// Counts the time of queries that `respond` has answered.
+    func didAnswer(_ count: Int, since start: Instant) {
+        let duration = self.clock.steady() - start
+        self.service.withLock { $0.metrics.record(duration, times: count) }
+    }
+
+    /// Writes the reply to a client that is not served; false to what is no query. It is never longer than the query,
+    /// so that nobody is flooded by it.
+    static func refuse(_ exchange: inout DNSExchange) -> Bool {
+        guard exchange.query.read() != .noQuery else { return false }
+        exchange.reply.begin(exchange.query, overTCP: false)
+        exchange.reply.finish(.refused, to: exchange.query)
+        return true
+    }
+
+    private func run(_ errand: NameService.Errand, for exchange: inout DNSExchange, aliases: Int) async {
+        let answer =
+            switch errand {
+            case .forward(let question, let route):
+                await self.answer(to: question, by: route)
+            case .follow(let name, let seconds):
+                await self.follow(name, for: exchange.query, aliasSeconds: seconds, aliases: aliases + 1)
+            }
+        guard let answer else { return exchange.reply.finish(.serverFailure, to: exchange.query) }
+        exchange.reply.relay(answer, to: exchange.query, ageSeconds: 0)
+    }
+
+    /// Asks once for all who have the same question, which also ends a query that an upstream server sends back here.
+    private func answer(to question: UpstreamQuestion, by route: Corefile.Route) async -> PreparedAnswer? {
+        var isFirst = false
+        let shared = await withCheckedContinuation { (continuation: CheckedContinuation<PreparedAnswer?, Never>) in
+            isFirst = self.asked.withLock { asked in
+                guard asked[question]?.append(continuation) == nil else { return false }
+                asked[question] = []
+                return true
+            }
+            if isFirst { continuation.resume(returning: nil) }
+        }
+        guard isFirst else { return shared }
+        var answer: PreparedAnswer?
+        if let response = await self.forwarder.ask(question, by: route) {
+            let prepared = PreparedAnswer(response.message, isAuthentic: response.isAuthentic, cache: route.cache)
+            self.service.withLock { service in
+                service.remember(prepared, to: question, by: route, now: self.clock.steady())
+                service.metrics.record(response.duration, of: response.server, code: prepared.code)
+            }
+            answer = prepared
+        }
+        for waiter in self.asked.withLock({ $0.removeValue(forKey: question) ?? [] }) {
+            waiter.resume(returning: answer)
+        }
+        return answer
+    }
+
+    /// The answer to a query whose name stands for another.
+    private func follow(
+        _ name: WireName,
+        for query: DNSQuery,
+        aliasSeconds: UInt32?,
+        aliases: Int
+    ) async -> PreparedAnswer? {
+        guard aliases <= Self.aliasesMax else { return nil }
+        var inner = DNSExchange(overTCP: true)
+        inner.query.bytes = UpstreamQuestion(name: name, type: query.type).query(id: 0)
+        let outcome = self.service.withLock { $0.respond(to: &inner, now: self.clock.steady()) }
+        if case .pending(let errand) = outcome { await self.run(errand, for: &inner, aliases: aliases) }
+        guard var message = try? DNSMessage(bytes: inner.reply.bytes), let target = message.questions.first?.name,
+            let question = (try? DNSMessage(bytes: query.bytes))?.questions.first
+        else { return nil }
+        message.questions = [question]
+        if let aliasSeconds {
+            let alias = DNSRecord(name: question.name, timeToLiveSeconds: aliasSeconds, data: .cname(target))
+            message.answers.insert(alias, at: 0)
+            // The Service exists whatever becomes of its target: NXDOMAIN would send the client down its search list.
+            message.responseCode = .noError
+        } else {
+            for index in message.answers.indices where message.answers[index].name == target {
+                message.answers[index].name = question.name
+            }
+        }
+        return PreparedAnswer(message)
     }
 }

@@ -60,20 +60,4 @@ package struct DNSMessage: Hashable, Sendable {
     package init(id: UInt16) {
         self.id = id
     }
-
-    /// A response to this query, so far without records, with its question repeated.
-    package func makeResponse(_ code: DNSResponseCode = .noError) -> DNSMessage {
-        var response = DNSMessage(id: self.id)
-        response.isResponse = true
-        response.opcode = self.opcode
-        response.recursionDesired = self.recursionDesired
-        response.recursionAvailable = true
-        response.responseCode = code
-        response.questions = self.questions
-        if let extensions = self.extensions {
-            // RFC 3225 §3: the DO bit is copied.
-            response.extensions = Extensions(udpSizeBytesMax: 1232, wantsSignatures: extensions.wantsSignatures)
-        }
-        return response
-    }
 }

@@ -44,17 +44,6 @@ package struct DNSName: Sendable {
         self.labels.map { $0.map(Self.lowercased) }
     }
 
-    /// True if this name is `ancestor` or a subdomain of it.
-    package func isWithin(_ ancestor: DNSName) -> Bool {
-        self.lowercasedLabels.suffix(ancestor.labels.count) == ancestor.lowercasedLabels[...]
-    }
-
-    /// The labels below `ancestor`, in lower case, as text; nil when the name does not lie within it.
-    package func relativeLabels(to ancestor: DNSName) -> [String]? {
-        guard self.isWithin(ancestor) else { return nil }
-        return self.lowercasedLabels.dropLast(ancestor.labels.count).map { String(decoding: $0, as: UTF8.self) }
-    }
-
     private static func lowercased(_ byte: UInt8) -> UInt8 {
         (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte) ? byte | 0x20 : byte
     }

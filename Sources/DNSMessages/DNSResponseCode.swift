@@ -18,4 +18,6 @@ package struct DNSResponseCode: RawRepresentable, Hashable, Sendable {
     package static let notImplemented = DNSResponseCode(rawValue: 4)
     /// The server does not want to answer.
     package static let refused = DNSResponseCode(rawValue: 5)
+    /// The server does not know this version of EDNS; the OPT record holds the upper bits (RFC 6891 §6.1.3).
+    package static let badVersion = DNSResponseCode(rawValue: 16)
 }

@@ -26,6 +26,10 @@ package struct DNSType: RawRepresentable, Hashable, Sendable {
     package static let srv = DNSType(rawValue: 33)
     /// Extensions of the message itself (RFC 6891).
     package static let opt = DNSType(rawValue: 41)
+    /// An incremental zone transfer (RFC 1995); only in questions.
+    package static let ixfr = DNSType(rawValue: 251)
+    /// A zone transfer; only in questions.
+    package static let axfr = DNSType(rawValue: 252)
     /// Whatever there is; only in questions.
     package static let any = DNSType(rawValue: 255)
 }

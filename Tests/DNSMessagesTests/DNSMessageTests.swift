@@ -79,9 +79,6 @@ struct DNSMessageTests {
 
     @Test func namesAreEqualWhateverTheirCase() throws {
         #expect(try self.name("Web.Default") == self.name("web.default."))
-        #expect(try self.name("a.b.c").isWithin(self.name("B.C")))
-        #expect(try self.name("a.b.c").relativeLabels(to: self.name("c")) == ["a", "b"])
-        #expect(try !self.name("xb.c").isWithin(self.name("b.c")))
         #expect(DNSName("a..b") == nil)
         #expect(DNSName(String(repeating: "a", count: 64)) == nil)
         #expect(DNSName(Array(repeating: "abcdefg", count: 40).joined(separator: ".")) == nil)

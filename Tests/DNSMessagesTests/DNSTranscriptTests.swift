@@ -20,9 +20,6 @@ struct DNSTranscriptTests {
                 }
                 #expect(try DNSMessage(bytes: message.bytes()) == message)
                 return message.lines
-            case "respond":
-                message = message.makeResponse(DNSResponseCode(rawValue: try command.word(0, as: UInt8.self)))
-                return message.lines
             case "write": return [message.bytes() == bytes ? "the same bytes" : Transcript.spell(message.bytes())]
             case "fit":
                 let fitted = message.bytes(sizeBytesMax: try command.word(0, as: Int.self))
@@ -34,15 +31,13 @@ struct DNSTranscriptTests {
         }
     }
 
-    /// `name TEXT [child=LABEL] [within=ZONE]`
+    /// `name TEXT [same=TEXT]`
     private static func describeName(_ command: Transcript.Command) throws -> String {
-        var name = DNSName(String(decoding: try command.bytes(), as: UTF8.self))
-        if let label = command.options["child"] { name = name?.child(label) }
-        guard let name else { return "no name" }
-        guard let zone = command.options["within"].flatMap({ DNSName($0) }) else {
+        guard let name = DNSName(String(decoding: try command.bytes(), as: UTF8.self)) else { return "no name" }
+        guard let other = command.options["same"] else {
             return "labels of \(name.labels.map(\.count)) bytes, \(name.sizeBytes) on the wire"
         }
-        return name.relativeLabels(to: zone)?.description ?? "outside"
+        return name == DNSName(other) ? "the same" : "another"
     }
 }
 

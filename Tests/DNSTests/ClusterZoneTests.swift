@@ -1,106 +1,144 @@
-import DNS
+import Core
 import DNSMessages
-import KubernetesAPI
 import Testing
-import Wire
 
+@testable import DNS
+
+/// The records of DNS-Based Service Discovery 1.1.0, as a client gets them.
 struct ClusterZoneTests {
-    private func name(_ text: String) throws -> DNSName {
-        try #require(DNSName(text))
-    }
+    private var probe = ServiceProbe()
 
-    private func zone() throws -> ClusterZone {
-        var web = CoreV1.Service()
-        web.metadata.namespace = "default"
-        web.metadata.name = "web"
-        web.spec.clusterIP = "10.96.0.7"
-        web.spec.clusterIPs = ["10.96.0.7"]
-        var port = CoreV1.ServicePort()
-        port.name = "http"
-        port.protocol = "TCP"
-        port.port = 80
-        web.spec.ports = [port]
-        var headless = CoreV1.Service()
-        headless.metadata.namespace = "default"
-        headless.metadata.name = "db"
-        headless.spec.clusterIP = "None"
-        headless.spec.clusterIPs = ["None"]
-        var external = CoreV1.Service()
-        external.metadata.namespace = "default"
-        external.metadata.name = "mail"
-        external.spec.type = "ExternalName"
-        external.spec.externalName = "mail.example.org"
-        var slice = DiscoveryV1.EndpointSlice()
-        slice.metadata.namespace = "default"
-        slice.metadata.labels = ["kubernetes.io/service-name": "db"]
-        slice.addressType = "IPv4"
-        var slicePort = DiscoveryV1.EndpointPort()
-        slicePort.name = "sql"
-        slicePort.port = 5432
-        slice.ports = [slicePort]
-        slice.endpoints = [("10.244.0.5", "db-0", true), ("10.244.0.6", "", true), ("10.244.0.7", "db-2", false)].map {
-            var endpoint = DiscoveryV1.Endpoint()
-            endpoint.addresses = [$0.0]
-            endpoint.hostname = $0.1.isEmpty ? nil : $0.1
-            endpoint.conditions.ready = $0.2
-            return endpoint
-        }
-        return ClusterZone(
-            domain: try self.name("cluster.local"),
-            services: [web, headless, external],
-            slices: [slice]
-        )
-    }
-
-    private func data(_ text: String, _ type: DNSType) throws -> [DNSRecord.Data] {
-        switch try self.zone().answer(DNSQuestion(name: self.name(text), type: type)) {
-        case .records(let records): records.map(\.data)
-        case .noSuchName, .elsewhere: []
+    init() throws {
+        let ports = "ports: [{name: http, port: 80, protocol: TCP}, {name: dns, port: 53, protocol: UDP}]"
+        try self.probe.add(service: "web", "clusterIPs: [10.96.0.7, 'fd00:96::7'], \(ports)")
+        try self.probe.add(service: "old", "clusterIP: 10.96.0.8, ports: [{port: 81}]")
+        try self.probe.add(service: "mail", "type: ExternalName, externalName: mail.example.org")
+        for name in ["db", "idle"] { try self.probe.add(service: name, "clusterIPs: [None]") }
+        for (name, prefix) in [("v4", "10.244.0."), ("v6", "fd00:244::")] {
+            let endpoints = """
+                {addresses: ['\(prefix)5'], hostname: db-0}, {addresses: ['\(prefix)6']}, \
+                {addresses: ['\(prefix)7'], hostname: db-2, conditions: {ready: false}}
+                """
+            try self.probe.add(slice: name, of: "db", "ports: [{name: sql, port: 5432}], endpoints: [\(endpoints)]")
         }
     }
 
-    @Test func servicesHaveAddressesPortsAndReverses() throws {
-        #expect(try self.data("WEB.default.svc.cluster.local", .a) == [.a([10, 96, 0, 7])])
-        let target = try self.name("web.default.svc.cluster.local")
-        #expect(
-            try self.data("_http._tcp.web.default.svc.cluster.local", .srv)
-                == [.srv(priority: 0, weight: 100, port: 80, target: target)]
+    private static func reverse(_ last: Int, of prefix: String) -> String {
+        let digits = prefix + String(repeating: "0", count: 31 - prefix.count) + "\(last)"
+        return digits.reversed().map { "\($0)." }.joined() + "ip6.arpa"
+    }
+
+    private static let cases: [(name: String, type: DNSType, answer: String)] = [
+        ("dns-version.cluster.local", .txt, "1.1.0"),
+        ("cluster.local", .soa, "SOA 5"),
+        ("cluster.local", .ns, "kube-dns.kube-system.svc.cluster.local."),
+        ("WEB.Default.svc.CLUSTER.local", .a, "10.96.0.7"),
+        ("web~", .aaaa, "fd00:96::7"),
+        ("old~", .aaaa, "NODATA"),
+        ("_http._tcp.web~", .srv, "web~:80"),
+        ("_dns._udp.web~", .srv, "web~:53"),
+        ("_dns._tcp.web~", .srv, "NXDOMAIN"),
+        ("_http._tcp.web~", .a, "NODATA"),
+        ("web~", .srv, "web~:53, web~:80"),
+        ("_tcp.web~", .srv, "NODATA"),
+        ("_tcp.old~", .srv, "NXDOMAIN"),
+        ("7.0.96.10.in-addr.arpa", .ptr, "web~"),
+        (Self.reverse(7, of: "fd000096"), .ptr, "web~"),
+        ("db~", .a, "10.244.0.5, 10.244.0.6"),
+        ("db~", .aaaa, "fd00:244::5, fd00:244::6"),
+        ("db-0.db~", .a, "10.244.0.5"),
+        ("db-0.db~", .aaaa, "fd00:244::5"),
+        ("10-244-0-6.db~", .a, "10.244.0.6"),
+        ("fd00-244--6.db~", .aaaa, "fd00:244::6"),
+        ("db-2.db~", .a, "NXDOMAIN"),
+        ("_sql._tcp.db~", .srv, "10-244-0-6.db~:5432, db-0.db~:5432, fd00-244--6.db~:5432"),
+        ("5.0.244.10.in-addr.arpa", .ptr, "db-0.db~"),
+        (Self.reverse(5, of: "fd000244"), .ptr, "db-0.db~"),
+        ("idle~", .a, "NXDOMAIN"),
+        ("mail~", .cname, "mail.example.org."),
+        ("mail~", .a, "pending"),
+        ("10-244-0-9.default.pod.cluster.local", .a, "10.244.0.9"),
+        ("fd00-244--9.default.pod.cluster.local", .aaaa, "fd00:244::9"),
+        ("10-244-0-9.default.pod.cluster.local", .aaaa, "NODATA"),
+        ("10-244-0-256.default.pod.cluster.local", .a, "NXDOMAIN"),
+        ("default.svc.cluster.local", .a, "NODATA"),
+        ("svc.cluster.local", .a, "NODATA"),
+        ("other.svc.cluster.local", .a, "NXDOMAIN"),
+        ("example.org~", .a, "NXDOMAIN"),
+        ("x.cluster.local", .a, "NXDOMAIN"),
+        ("xcluster.local", .a, "pending"),
+        ("7.0.244.10.in-addr.arpa", .ptr, "pending"),
+        ("07.0.96.10.in-addr.arpa", .ptr, "pending"),
+    ]
+
+    @Test mutating func everyNameOfTheSpecificationIsAnswered() throws {
+        for (name, type, answer) in Self.cases { #expect(try self.probe.ask(name, type) == answer, "\(name) \(type)") }
+    }
+
+    @Test mutating func denialsSayHowLongTheyHold() throws {
+        self.probe.service.configure(try CorefileReader(". {\n kubernetes {\n ttl 17\n }\n}").corefile)
+        for name in ["nope~", "old~"] {
+            let reply = try self.probe.reply(to: ServiceProbe.query(name, .aaaa))
+            #expect(reply.id == 21 && reply.isAuthoritative)
+            #expect(
+                reply.authorities.map { "\($0.name) \($0.timeToLiveSeconds) \($0.text)" } == [
+                    "cluster.local. 17 SOA 17"
+                ]
+            )
+        }
+    }
+
+    @Test mutating func theTargetsOfPortsComeWithTheirAddresses() throws {
+        let reply = try self.probe.reply(to: ServiceProbe.query("_sql._tcp.db~", .srv))
+        let own = reply.additionals.filter { "\($0.name)" == "db-0.db.default.svc.cluster.local." }
+        #expect(reply.additionals.count == 4 && own.map(\.text) == ["10.244.0.5", "fd00:244::5"])
+    }
+
+    @Test mutating func eachEndpointComesFirstInTurn() throws {
+        let first = try (0..<2).map { _ in try self.probe.reply(to: ServiceProbe.query("db~")).answers.first?.text }
+        #expect(Set(first) == ["10.244.0.5", "10.244.0.6"])
+    }
+
+    @Test mutating func namesFollowTheirObjects() throws {
+        // A slice may come before its Service, and an address be in two Services.
+        try self.probe.add(slice: "all", of: "all", "endpoints: [{addresses: [10.244.0.5], hostname: one}]")
+        #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "db-0.db~")
+        try self.probe.add(service: "all", "clusterIP: None")
+        #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "db-0.db~, one.all~")
+        try self.probe.add(slice: "v4", of: "db", "endpoints: [{addresses: [10.244.0.8]}]")
+        #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "one.all~")
+        #expect(try self.probe.ask("db~") == "10.244.0.8")
+        self.probe.service.answers.zone.replaceSlices([])
+        #expect(try self.probe.ask("db~") == "NXDOMAIN")
+        #expect(try self.probe.ask("5.0.244.10.in-addr.arpa", .ptr) == "pending")
+        self.probe.service.answers.zone.replaceServices([try ServiceProbe.entry("web", "clusterIP: 10.96.0.8")])
+        #expect(try [self.probe.ask("old~"), self.probe.ask("web~")] == ["NXDOMAIN", "10.96.0.8"])
+        #expect(try self.probe.ask("8.0.96.10.in-addr.arpa", .ptr) == "web~")
+        #expect(try self.probe.ask("7.0.96.10.in-addr.arpa", .ptr) == "pending")
+        self.probe.service.answers.zone.replaceServices([])
+        #expect(try self.probe.ask("default.svc.cluster.local") == "NXDOMAIN")
+    }
+
+    @Test mutating func theSlicesOfServicesWithAnAddressAreNotKept() throws {
+        let managed = "endpointslice.kubernetes.io/managed-by: endpointslice-controller.k8s.io"
+        let endpoints = "endpoints: [{addresses: [10.244.0.9]}]"
+        try self.probe.add(slice: "web", of: "web", labels: managed, endpoints)
+        try self.probe.add(
+            slice: "idle",
+            of: "idle",
+            labels: managed + ", service.kubernetes.io/headless: ''",
+            endpoints
         )
-        #expect(try self.data("7.0.96.10.in-addr.arpa", .ptr) == [.ptr(target)])
+        #expect(self.probe.service.answers.zone.slices.count == 2)
+        #expect(try self.probe.ask("idle~") == "10.244.0.9")
     }
 
-    @Test func headlessServicesLeadToReadyEndpoints() throws {
+    /// As after a restart of the server: a pod that is told that a name does not exist believes it for a while.
+    @Test func noNameIsDeniedBeforeTheObjectsAreKnown() throws {
+        var probe = ServiceProbe(isListed: false)
+        probe.service.answers.zone.replaceServices([try ServiceProbe.entry("db", "clusterIP: None")])
         #expect(
-            try self.data("db.default.svc.cluster.local", .a) == [.a([10, 244, 0, 5]), .a([10, 244, 0, 6])]
+            try [probe.ask("web~"), probe.ask("db~"), probe.ask("example.org")] == ["SERVFAIL", "SERVFAIL", "pending"]
         )
-        #expect(try self.data("db-0.db.default.svc.cluster.local", .a) == [.a([10, 244, 0, 5])])
-        #expect(try self.data("10-244-0-6.db.default.svc.cluster.local", .a) == [.a([10, 244, 0, 6])])
-        #expect(try self.data("_sql._tcp.db.default.svc.cluster.local", .srv).count == 2)
-        #expect(
-            try self.data("5.0.244.10.in-addr.arpa", .ptr) == [.ptr(self.name("db-0.db.default.svc.cluster.local"))]
-        )
-    }
-
-    @Test func otherNames() throws {
-        #expect(try self.data("mail.default.svc.cluster.local", .a) == [.cname(self.name("mail.example.org"))])
-        #expect(try self.data("10-244-0-9.default.pod.cluster.local", .a) == [.a([10, 244, 0, 9])])
-        #expect(try self.data("dns-version.cluster.local", .txt) == [.txt([Array("1.1.0".utf8)])])
-    }
-
-    @Test(arguments: ["nope.default.svc.cluster.local", "db-2.db.default.svc.cluster.local", "x.cluster.local"])
-    func absentNamesDoNotExist(text: String) throws {
-        #expect(try self.zone().answer(DNSQuestion(name: self.name(text), type: .a)) == .noSuchName)
-    }
-
-    @Test(arguments: ["default.svc.cluster.local", "svc.cluster.local", "_tcp.web.default.svc.cluster.local"])
-    func namesAboveOthersExistWithoutRecords(text: String) throws {
-        #expect(try self.zone().answer(DNSQuestion(name: self.name(text), type: .a)) == .records([]))
-    }
-
-    @Test func wrongTypeIsNoAbsence() throws {
-        let question = DNSQuestion(name: try self.name("web.default.svc.cluster.local"), type: .aaaa)
-        #expect(try self.zone().answer(question) == .records([]))
-        let outside = DNSQuestion(name: try self.name("example.org"), type: .a)
-        #expect(try self.zone().answer(outside) == .elsewhere)
     }
 }

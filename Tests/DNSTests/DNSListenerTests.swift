@@ -1,103 +1,144 @@
 import Core
 import DNSMessages
 import Glibc
-import KubernetesAPI
+import Linux
 import NIOCore
-import NIOPosix
+import Synchronization
 import Testing
-import Wire
 
 @testable import DNS
 
 /// The listener on real sockets of the loopback, one listener being the other's upstream.
 struct DNSListenerTests {
-    private func service(_ name: String, _ address: String) -> CoreV1.Service {
-        var service = CoreV1.Service()
-        service.metadata.namespace = "default"
-        service.metadata.name = name
-        service.spec.clusterIP = address
-        service.spec.clusterIPs = [address]
-        return service
+    private static let hasIPv6 = (try? UDPSocket(at: .init(address: 1, port: 0), name: "::1")) != nil
+
+    private static func forwarder(ignoring ignored: Set<UpstreamServer> = []) -> Forwarder {
+        Forwarder(resolver: ResolverFile(path: "/dev/null"), ignoring: ignored, clock: SystemWallClock())
     }
 
-    private func query(_ text: String) throws -> [UInt8] {
-        var query = DNSMessage(id: 21)
-        query.questions = [DNSQuestion(name: try #require(DNSName(text)), type: .a)]
-        return query.bytes()
+    private static func responder(_ probe: ServiceProbe, corefile: String = "", waitingMax: Int = 1000) throws
+        -> QueryResponder
+    {
+        var service = probe.service
+        service.configure(try CorefileReader(corefile).corefile)
+        return QueryResponder(service, forwarder: Self.forwarder(), waitingMax: waitingMax)
     }
 
-    @Test(arguments: [false, true])
-    func answersItsOwnNamesAndAsksForOthers(overTCP: Bool) async throws {
-        let upstreamZone = ClusterZone(
-            domain: try #require(DNSName("upstream.test")),
-            services: [self.service("far", "192.0.2.9")]
-        )
-        let zone = ClusterZone(
-            domain: try #require(DNSName("cluster.local")),
-            services: [self.service("web", "10.96.0.7")]
-        )
-        try await Self.serving(upstreamZone, upstreams: []) { upstreamPort in
-            let upstream = UpstreamServer(address: "127.0.0.1", port: upstreamPort)
-            try await Self.serving(zone, upstreams: [upstream]) { port in
-                let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
-                let cases: [(String, DNSRecord.Data)] = [
-                    ("web.default.svc.cluster.local", .a([10, 96, 0, 7])),
-                    ("far.default.svc.upstream.test", .a([192, 0, 2, 9])),
-                ]
-                for (name, data) in cases {
-                    let answer = try #require(await client.answer(try self.query(name), overTCP: overTCP))
-                    let message = try DNSMessage(bytes: answer)
-                    #expect(message.id == 21)
-                    #expect(message.answers.map(\.data) == [data])
+    private static func ask(_ name: String, at server: UpstreamServer, overTCP: Bool = false) async throws
+        -> DNSMessage?
+    {
+        let question = UpstreamQuestion(name: WireName(try ServiceProbe.query(name).questions[0].name), type: .a)
+        return await Self.forwarder().ask(question, by: .init(servers: [server], forcesTCP: overTCP))?.message
+    }
+
+    @Test(arguments: ["127.0.0.1"] + (hasIPv6 ? ["::1"] : []), [false, true])
+    func answersItsOwnNamesAndAsksForOthers(address: String, overTCP: Bool) async throws {
+        let many = (1...100).map { "192.0.2.\($0) many.test" }.joined(separator: "\n")
+        let far = try Self.responder(ServiceProbe(), corefile: ". {\n hosts {\n 192.0.2.9 far.test\n \(many)\n }\n}")
+        var probe = ServiceProbe()
+        try probe.add(service: "web", "clusterIP: 10.96.0.7")
+        for (name, target) in [("far", "far.test"), ("near", "web.default.svc.cluster.local"), ("ring", "ring.test")] {
+            try probe.add(service: name, "type: ExternalName, externalName: \(target)")
+        }
+        try await Self.serving(far, at: address) { upstream in
+            let corefile = """
+                . {
+                    rewrite name shop.test web.default.svc.cluster.local
+                    rewrite name ring.test ring.default.svc.cluster.local
+                    forward . \(upstream)
+                    cache
                 }
+                """
+            let near = try Self.responder(probe, corefile: corefile)
+            try await Self.serving(near, at: address) { server throws in
                 // The upstream has none to ask in turn: its failure comes through.
-                let answer = try #require(await client.answer(try self.query("nowhere.test"), overTCP: overTCP))
-                #expect(try DNSMessage(bytes: answer).responseCode == .serverFailure)
+                for (name, answer) in [
+                    ("web~", "10.96.0.7"), ("far.test", "192.0.2.9"), ("far~", "192.0.2.9, far.test."),
+                    ("near~", "10.96.0.7, web~"), ("shop.test", "10.96.0.7"), ("nowhere.test", "SERVFAIL"),
+                ] {
+                    #expect(try await Self.ask(name, at: server, overTCP: overTCP)?.summary == answer, "\(name)")
+                }
+                #expect(try await Self.ask("shop.test", at: server)?.answers.first?.name == DNSName("shop.test"))
+                #expect(try await Self.ask("ring~", at: server) != nil)
+                // Too long for a datagram, between both servers and to the client.
+                #expect(try await Self.ask("many.test", at: server, overTCP: overTCP)?.answers.count == 100)
             }
+            let page = near.service.withLock { $0.metrics.text(cacheCounts: $0.cacheCounts) }
+            for line in [
+                #"coredns_cache_entries{type="success",server="dns://:53",view="",zones="."} 2"#,
+                #"coredns_dns_requests_total{family="\#(address == "::1" ? 2 : 1)",proto="tcp",type="A""#,
+                #"_seconds_count{proxy_name="forward",rcode="NOERROR",to="\#(upstream)"} 2"#,
+            ] {
+                #expect(page.contains(line), "\(page)")
+            }
+        }
+    }
+
+    @Test func aServerThatGaveNoAnswerIsAskedLast() async throws {
+        try await Self.serving(Self.responder(ServiceProbe())) { good in
+            let (dead, own) = (UpstreamServer(address: "127.0.0.1", port: 1), UpstreamServer(address: "10.96.0.10"))
+            let forwarder = Self.forwarder(ignoring: [own])
+            let route = Corefile.Route(servers: [own, dead, good], isSequential: true)
+            #expect(forwarder.servers(of: route) == [dead, good])
+            let question = UpstreamQuestion(name: WireName(known: "cluster.local"), type: .soa)
+            #expect(await forwarder.ask(question, by: route)?.server == good)
+            #expect(forwarder.servers(of: route) == [good, dead])
+        }
+    }
+
+    @Test func onlyTheAnswerToTheQuestionIsTaken() throws {
+        let query = UpstreamQuestion(name: WireName(known: "a.test"), type: .a).query(id: 21)
+        let verdicts = try [("A.test", DNSType.a, 21), ("b.test", .a, 21), ("a.test", .mx, 21), ("a.test", .a, 22)].map
+        {
+            var answer = try ServiceProbe.query($0.0, $0.1)
+            (answer.id, answer.isResponse) = (UInt16($0.2), true)
+            return Forwarder.isAnswer(answer.bytes(), to: query)
+        }
+        #expect(verdicts == [true, false, false, false] && !Forwarder.isAnswer(query, to: query))
+    }
+
+    /// One client asks for names that a silent server has, as fast as it can.
+    @Test func aFloodIsRefusedWhileOthersAreServed() async throws {
+        let loopback = UInt128(mapping: [127, 0, 0, 1])
+        let silent = try UDPSocket(at: .init(address: loopback, port: 0), name: "silent")
+        let flooder = try UDPSocket(at: .init(address: loopback + 1, port: 0), name: "flooder")
+        var probe = ServiceProbe()
+        try probe.add(service: "web", "clusterIP: 10.96.0.7")
+        try probe.add(service: "alias", "type: ExternalName, externalName: web.default.svc.cluster.local")
+        let responder = try Self.responder(
+            probe,
+            corefile: ". {\n forward . 127.0.0.1:\(silent.port)\n}",
+            waitingMax: 40
+        )
+        try await Self.serving(responder) { server throws in
+            for number in 0..<100 {
+                let bytes = try ServiceProbe.query("n\(number).test").bytes()
+                flooder.send(bytes, to: .init(address: UInt128(mapping: [127, 0, 0, 1]), port: UInt16(server.port)))
+            }
+            #expect(try await Self.ask("web~", at: server)?.summary == "10.96.0.7")
+            #expect(try await Self.ask("alias~", at: server)?.summary == "10.96.0.7, web~")
+            #expect((50...90).contains(responder.service.withLock { $0.metrics.rejections }))
         }
     }
 
     /// The kernel sends nothing to port 0; a firewall or a broadcast address as sender makes it refuse as well.
     @Test(.enabled(if: getuid() == 0, "a datagram from port 0 takes a raw socket"))
     func anAnswerThatCannotBeSentEndsNothing() async throws {
-        let zone = ClusterZone(
-            domain: try #require(DNSName("cluster.local")),
-            services: [self.service("web", "10.96.0.7")]
-        )
-        try await Self.serving(zone, upstreams: []) { port in
-            let query = try self.query("web.default.svc.cluster.local")
-            try Self.sendFromPortZero(query, to: UInt16(port))
-            let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
+        try await Self.serving(Self.responder(ServiceProbe())) { server throws in
+            try Self.sendFromPortZero(ServiceProbe.query("web~").bytes(), to: UInt16(server.port))
             // The second shows that the first did not merely come in before the end.
-            for _ in 0..<2 {
-                let answer = try #require(await client.answer(query, overTCP: false))
-                #expect(try DNSMessage(bytes: answer).answers.count == 1)
-            }
+            for _ in 0..<2 { #expect(try await Self.ask("web~", at: server)?.summary == "NXDOMAIN") }
         }
     }
 
-    @Test(arguments: [false, true])
-    func strangersAreRefused(overTCP: Bool) async throws {
-        let zone = ClusterZone(
-            domain: try #require(DNSName("cluster.local")),
-            services: [self.service("web", "10.96.0.7")]
-        )
+    @Test func strangersAreRefused() async throws {
         let nobody = QueryPermission([], readOwnAddresses: { [] })
-        try await Self.serving(zone, upstreams: [], permission: nobody) { port in
-            let client = Forwarder(clock: SystemWallClock()) { [.init(address: "127.0.0.1", port: port)] }
-            for name in ["web.default.svc.cluster.local", "example.org"] {
-                let query = try self.query(name)
-                let given = await client.answer(query, overTCP: overTCP)
+        try await Self.serving(Self.responder(ServiceProbe()), permission: nobody) { server throws in
+            for name in ["web~", "example.org"] {
+                let reply = try #require(try await Self.ask(name, at: server))
+                #expect(reply.summary == "REFUSED" && reply.authorities.isEmpty)
                 // Their connections are closed at once.
-                guard !overTCP else {
-                    #expect(given == nil)
-                    continue
-                }
-                let answer = try #require(given)
-                let message = try DNSMessage(bytes: answer)
-                #expect(message.responseCode == .refused)
-                #expect(message.answers.isEmpty)
-                #expect(answer.count <= query.count)
+                #expect(try await Self.ask(name, at: server, overTCP: true) == nil)
             }
         }
     }
@@ -116,22 +157,21 @@ struct DNSListenerTests {
     }
 
     private static func serving(
-        _ zone: ClusterZone,
-        upstreams: [UpstreamServer],
+        _ responder: QueryResponder,
+        at address: String = "127.0.0.1",
         permission: QueryPermission = QueryPermission(QueryPermission.loopback),
-        _ body: @escaping @Sendable (Int) async throws -> Void
+        _ body: (UpstreamServer) async throws -> Void
     ) async throws {
-        let listener = DNSListener(
-            address: "127.0.0.1",
-            port: 0,
-            permission: permission,
-            responder: QueryResponder(zone: ZoneBox(zone), forwarder: Forwarder(clock: SystemWallClock()) { upstreams })
-        )
+        let addresses = [try #require(IPAddress(address))]
+        let listener = DNSListener(addresses: addresses, port: 0, permission: permission, responder: responder)
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { try await listener.run { port.yield($0) } }
+            group.addTask {
+                defer { port.finish() }
+                try await listener.run { port.yield($0) }
+            }
             let bound = try #require(await ports.first { _ in true })
-            try await body(bound)
+            try await body(UpstreamServer(address: address, port: bound))
             group.cancelAll()
         }
     }

@@ -6,8 +6,8 @@ import Testing
 @testable import DNS
 
 struct QueryPermissionTests {
-    private func address(_ text: String) throws -> SocketAddress {
-        try SocketAddress(ipAddress: text, port: 4053)
+    private func address(_ text: String) throws -> UInt128 {
+        try #require(UInt128(mapping: SocketAddress(ipAddress: text, port: 4053)))
     }
 
     @Test(arguments: [
@@ -35,7 +35,7 @@ struct QueryPermissionTests {
     }
 
     @Test func theMachineItselfIsServedAndAFloodReadsItsAddressesOnce() throws {
-        let own = try self.address("192.0.2.1")
+        let own = try SocketAddress(ipAddress: "192.0.2.1", port: 0)
         let readings = Mutex(0)
         let permission = QueryPermission(
             [],
@@ -46,10 +46,9 @@ struct QueryPermissionTests {
         )
         let begin = NIODeadline.uptimeNanoseconds(1_000_000_000)
         let stranger = try self.address("203.0.113.9")
-        #expect(permission.includes(own, now: begin))
+        #expect(permission.includes(try self.address("192.0.2.1"), now: begin))
         #expect(permission.includes(stranger, now: begin) == false)
         #expect(permission.includes(stranger, now: begin + .milliseconds(900)) == false)
-        #expect(permission.includes(nil, now: begin) == false)
         #expect(readings.withLock { $0 } == 1)
         // It may have got a new one.
         #expect(permission.includes(stranger, now: begin + .seconds(1)) == false)

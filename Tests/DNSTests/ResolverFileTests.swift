@@ -10,13 +10,13 @@ struct ResolverFileTests {
         let file = FileManager.default.temporaryDirectory.appending(path: "resolv-\(UUID().uuidString).conf")
         defer { try? FileManager.default.removeItem(at: file) }
         func write(_ text: String) throws { try text.write(to: file, atomically: true, encoding: .utf8) }
-        let resolver = ResolverFile(path: file.path, ignoring: ["10.96.0.10"])
+        let resolver = ResolverFile(path: file.path)
         let begin = Instant(nanosecondsSinceEpoch: 0)
         func addresses(after seconds: Int) -> [String] {
             resolver.servers(now: begin + .seconds(seconds)).map(\.address)
         }
         #expect(addresses(after: 0).isEmpty)
-        try write("# x\nnameserver 10.96.0.10\nnameserver 10.0.0.2\nsearch a b\nnameserver bad\nnameserver ::1\n")
+        try write("# x\nnameserver 10.0.0.2\nsearch a b\nnameserver bad\nnameserver ::1\n")
         #expect(addresses(after: 5) == ["10.0.0.2", "::1"])
         try write("nameserver 192.0.2.3\n")
         // Not each query reads the file.

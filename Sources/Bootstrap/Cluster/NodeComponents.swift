@@ -217,13 +217,15 @@ struct NodeComponents: Sendable {
         guard let domain = DNSName(self.options.domain) else {
             throw BootstrapError(.badOption, "\(self.options.domain) is not a domain name")
         }
+        // Its Service is single-stack, and an address of the other family may be gone tomorrow.
         var configuration = DNSConfiguration(
-            address: self.options.nodeAddress,
+            addresses: Array(self.options.nodeAddresses.prefix(1)),
             port: self.options.dnsPort,
             domain: domain,
-            clients: [self.options.podRange, self.options.serviceRange]
+            clients: self.options.podRanges + self.options.serviceRanges
         )
-        configuration.ignoredServers = [self.options.dnsServiceAddress, self.options.nodeAddress]
+        configuration.ignoredServers = self.options.dnsServiceAddresses
+        configuration.nodeName = self.options.nodeName
         try await DNSServer(
             configuration: configuration,
             client: try self.client(.dns),

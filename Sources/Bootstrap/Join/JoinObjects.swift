@@ -148,9 +148,11 @@ struct JoinObjects: Sendable {
         let anonymous = [RBACV1.Subject(kind: "User", name: "system:anonymous")]
         func reading(_ name: String) -> RBACV1.PolicyRule { Self.rule(["get"], on: "configmaps", names: [name]) }
         let following = Self.rule(["get", "list", "watch"], on: "configmaps", names: [SharedConfiguration.key.name])
+        let corefile = Self.rule(["list", "watch"], on: "configmaps", names: ["coredns"])
         let uploaded = Self.rule(["get"], on: "secrets", names: [UploadedCertificates.secretName])
         return [
             (Self.metadata("martlet:nodes-martlet-config", in: "kube-system"), following, joining),
+            (Self.metadata("martlet:nodes-coredns", in: "kube-system"), corefile, [Self.nodes]),
             (Self.metadata("kubeadm:nodes-kubeadm-config", in: "kube-system"), reading("kubeadm-config"), joining),
             (Self.metadata("kubeadm:kubelet-config", in: "kube-system"), reading("kubelet-config"), joining),
             (Self.metadata("kubeadm:kubeadm-certs", in: "kube-system"), uploaded, [Self.bootstrappers]),

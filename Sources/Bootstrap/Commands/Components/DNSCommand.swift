@@ -12,7 +12,7 @@ struct DNSCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var clientFlags: ClientFlags
-    @Option(help: "Listen address.") var address = "0.0.0.0"
+    @Option(help: "Listen addresses, separated by commas.") var address = "0.0.0.0"
     @Option(help: "Listen port.") var port = 53
     @Option(help: "The cluster's DNS domain.") var clusterDomain = "cluster.local"
     @Option(help: "resolv.conf file listing the upstream servers for names outside the cluster.") var resolvConf =
@@ -31,9 +31,15 @@ struct DNSCommand: AsyncParsableCommand {
             }
             return block
         }
+        let addresses = try self.address.split(separator: ",", omittingEmptySubsequences: false).map { text in
+            guard let address = IPAddress(String(text)) else {
+                throw BootstrapError(.badOption, "--address \(text) is no IP address")
+            }
+            return address
+        }
         let logger = self.logging.logger()
         let files = CertificateFiles(logger)
-        var configuration = DNSConfiguration(address: self.address, port: self.port, domain: domain, clients: clients)
+        var configuration = DNSConfiguration(addresses: addresses, port: self.port, domain: domain, clients: clients)
         configuration.resolverPath = self.resolvConf
         let server = DNSServer(
             configuration: configuration,

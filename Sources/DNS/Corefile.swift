@@ -1,0 +1,72 @@
+internal import Core
+
+/// The settings that a Corefile, CoreDNS's configuration, gives this server. `Sources/DNS/README.md` lists the words.
+struct Corefile: Equatable, Sendable {
+    /// The `kubernetes` plugin.
+    struct Kubernetes: Equatable, Sendable {
+        /// The TTL of the cluster's records, and of the denial of its names.
+        var timeToLiveSeconds: UInt32 = 5
+        var answersForPods = true
+    }
+
+    /// The `cache` plugin.
+    struct Cache: Equatable, Sendable {
+        struct Limits: Equatable, Sendable {
+            var capacity = 9984
+            var secondsMax: UInt32
+        }
+
+        var success = Limits(secondsMax: 3600)
+        var denial = Limits(secondsMax: 1800)
+    }
+
+    /// A `forward` plugin, in one zone of its server block.
+    struct Route: Equatable, Sendable {
+        var zone = WireName()
+        var exceptions: [WireName] = []
+        var servers: [UpstreamServer] = []
+        /// True if the servers of the node's resolv.conf come after `servers`.
+        var usesResolverFile = false
+        /// True if the servers are asked in order, not at random.
+        var isSequential = false
+        var forcesTCP = false
+        /// The `cache` plugin of the block.
+        var cache: Cache?
+    }
+
+    /// The records of a name in a `hosts` plugin.
+    struct Host: Equatable, Sendable {
+        var addresses: [IPAddress] = []
+        var timeToLiveSeconds: UInt32
+    }
+
+    /// The address of the `prometheus` plugin; without a host it is that of the DNS server.
+    struct MetricsAddress: Equatable, Sendable {
+        var host: String?
+        var port: Int
+    }
+
+    /// The settings without a ConfigMap: the node's own servers, cached for as long as kubeadm's Corefile says.
+    static let standard = Corefile(routes: [
+        Route(
+            usesResolverFile: true,
+            isSequential: true,
+            cache: Cache(success: .init(secondsMax: 30), denial: .init(secondsMax: 30))
+        )
+    ])
+
+    var kubernetes = Kubernetes()
+    /// The longest zone first.
+    var routes: [Route] = []
+    var hosts: [WireName: Host] = [:]
+    /// The names that `rewrite name` replaces.
+    var rewrites: [WireName: WireName] = [:]
+    var metrics: MetricsAddress?
+
+    /// The index of the route for a name outside the cluster.
+    func routeIndex(for name: WireName) -> Int? {
+        self.routes.firstIndex { route in
+            name.depth(below: route.zone) != nil && !route.exceptions.contains { name.depth(below: $0) != nil }
+        }
+    }
+}

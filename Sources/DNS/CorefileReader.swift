@@ -1,0 +1,176 @@
+internal import Core
+
+/// Reads a Corefile. A line that is not understood is passed over and told of; all others hold.
+struct CorefileReader {
+    /// Plugins and options that ask for what this server does anyway, or that only concern CoreDNS's own pod.
+    private static let needless: Set<String> = ["errors", "health", "ready", "loop", "reload", "loadbalance"]
+    private static let needlessInForward: Set<String> = [
+        "max_concurrent", "prefer_udp", "expire", "max_fails", "health_check",
+    ]
+
+    private(set) var corefile = Corefile()
+    /// The lines that were passed over, each with its number and the reason.
+    private(set) var problems: [String] = []
+
+    init(_ text: String) throws(CorefileDirective.Malformed) {
+        var hasRoot = false
+        for server in try CorefileDirective.all(in: text) {
+            let zones = self.zones(of: server)
+            hasRoot = hasRoot || zones.contains(WireName())
+            if !zones.isEmpty { self.read(server.block, zones: zones) }
+        }
+        // Stub domains alone are an addition to what holds without a Corefile.
+        if !hasRoot { self.corefile.routes += Corefile.standard.routes }
+        self.corefile.routes.sort { $0.zone.bytes.count > $1.zone.bytes.count }
+    }
+
+    private mutating func passOver(_ directive: CorefileDirective, _ reason: String = "is not supported") {
+        self.problems.append("line \(directive.line): \(directive.words.joined(separator: " ").prefix(80)) \(reason)")
+    }
+
+    /// Reads `example.org:53 dns://example.net`.
+    private mutating func zones(of server: CorefileDirective) -> [WireName] {
+        server.words.flatMap { $0.split(separator: ",") }.compactMap { word in
+            let parts = word.trimmingPrefix("dns://").split(separator: ":")
+            guard !server.block.isEmpty, parts.count == 1 || parts.count == 2 && parts[1] == "53",
+                !parts[0].contains("/"), !parts[0].contains("("), let zone = WireName(String(parts[0]))
+            else {
+                self.passOver(CorefileDirective(line: server.line, words: [String(word)]), "is no zone at port 53")
+                return nil
+            }
+            return zone
+        }
+    }
+
+    private mutating func read(_ plugins: [CorefileDirective], zones: [WireName]) {
+        var (routes, cache): ([Corefile.Route], Corefile.Cache?) = ([], nil)
+        for plugin in plugins where !Self.needless.contains(plugin.name) {
+            switch plugin.name {
+            case "forward": routes += self.route(plugin).map { [$0] } ?? []
+            case "cache": cache = self.cache(plugin)
+            case "kubernetes": self.readKubernetes(plugin)
+            case "hosts": self.readHosts(plugin)
+            case "rewrite": self.readRewrite(plugin)
+            case "prometheus": self.readPrometheus(plugin)
+            default: self.passOver(plugin)
+            }
+        }
+        for zone in zones {
+            for var route in routes {
+                if zone.depth(below: route.zone) != nil { route.zone = zone }
+                route.cache = cache
+                if route.zone.depth(below: zone) != nil { self.corefile.routes.append(route) }
+            }
+            // The names of a zone that no usable server is named for fail, and do not leak to other servers.
+            if !routes.contains(where: { zone.depth(below: $0.zone) != nil }) {
+                self.corefile.routes.append(Corefile.Route(zone: zone))
+            }
+        }
+    }
+
+    private mutating func route(_ plugin: CorefileDirective) -> Corefile.Route? {
+        guard plugin.arguments.count >= 2, let zone = WireName(plugin.arguments[0]) else {
+            self.passOver(plugin, "needs a zone and a server")
+            return nil
+        }
+        var route = Corefile.Route(zone: zone)
+        for word in plugin.arguments.dropFirst() {
+            if word == "/etc/resolv.conf" {
+                (route.usesResolverFile, route.isSequential) = (true, true)
+            } else if let server = UpstreamServer(String(word.trimmingPrefix("dns://"))) {
+                route.servers.append(server)
+            } else {
+                self.passOver(CorefileDirective(line: plugin.line, words: [word]), "is no address of a plain server")
+            }
+        }
+        for option in plugin.block where !Self.needlessInForward.contains(option.name) {
+            switch (option.name, option.arguments) {
+            case ("policy", ["sequential"]): route.isSequential = true
+            case ("policy", ["random"]), ("policy", ["round_robin"]): route.isSequential = false
+            case ("force_tcp", []): route.forcesTCP = true
+            case ("except", let zones): route.exceptions += zones.compactMap { WireName($0) }
+            default: self.passOver(option)
+            }
+        }
+        return route
+    }
+
+    private mutating func cache(_ plugin: CorefileDirective) -> Corefile.Cache {
+        var cache = Corefile.Cache()
+        if let seconds = plugin.arguments.first.flatMap({ UInt32($0) }) {
+            (cache.success.secondsMax, cache.denial.secondsMax) = (seconds, seconds)
+        }
+        if plugin.arguments.contains(where: { UInt32($0) == nil }) { self.passOver(plugin, "holds for all zones") }
+        for option in plugin.block {
+            let kind = option.name == "disable" ? option.arguments.first : option.name
+            let limits: WritableKeyPath<Corefile.Cache, Corefile.Cache.Limits> =
+                kind == "success" ? \.success : \.denial
+            let numbers = option.arguments.compactMap { UInt32($0) }
+            if kind != "success", kind != "denial" {
+                self.passOver(option)
+            } else if option.name == "disable" {
+                // With zones it is kubeadm's way to keep the cluster's names out, which are never cached here.
+                if option.arguments.count == 1 { cache[keyPath: limits].capacity = 0 }
+            } else if numbers.count == option.arguments.count, (1...2).contains(numbers.count) {
+                cache[keyPath: limits].capacity = Int(numbers[0])
+                if numbers.count == 2 { cache[keyPath: limits].secondsMax = numbers[1] }
+            } else {
+                self.passOver(option)
+            }
+        }
+        return cache
+    }
+
+    private mutating func readKubernetes(_ plugin: CorefileDirective) {
+        for option in plugin.block where option.name != "fallthrough" {
+            if let seconds = Self.timeToLive(option), seconds <= 3600 {
+                self.corefile.kubernetes.timeToLiveSeconds = seconds
+            } else if option.words == ["pods", "insecure"] || option.words == ["pods", "disabled"] {
+                self.corefile.kubernetes.answersForPods = option.words[1] == "insecure"
+            } else {
+                self.passOver(option)
+            }
+        }
+    }
+
+    private mutating func readHosts(_ plugin: CorefileDirective) {
+        if !plugin.arguments.isEmpty { self.passOver(plugin, "names a file, which is not read") }
+        let seconds = plugin.block.compactMap(Self.timeToLive).last ?? 3600
+        for option in plugin.block where Self.timeToLive(option) == nil {
+            guard !["fallthrough", "reload", "no_reverse"].contains(option.name) else { continue }
+            let names = option.arguments.compactMap { WireName($0) }
+            guard let address = IPAddress(option.name), !names.isEmpty else {
+                self.passOver(option, "is no address with names")
+                continue
+            }
+            for name in names {
+                self.corefile.hosts[name, default: .init(timeToLiveSeconds: seconds)].addresses.append(address)
+            }
+        }
+    }
+
+    /// Reads `rewrite [stop] name [exact] FROM TO`.
+    private mutating func readRewrite(_ plugin: CorefileDirective) {
+        let words = Array(plugin.arguments.trimmingPrefix(["stop"]))
+        let names = words.suffix(2).compactMap { WireName($0) }
+        guard [["name"], ["name", "exact"]].contains(words.dropLast(2)), names.count == 2 else {
+            return self.passOver(plugin)
+        }
+        self.corefile.rewrites[names[0]] = names[1]
+    }
+
+    private mutating func readPrometheus(_ plugin: CorefileDirective) {
+        let text = plugin.arguments.first ?? "localhost:9153"
+        if text.hasPrefix(":"), let port = UInt16(text.dropFirst()), port > 0 {
+            self.corefile.metrics = .init(port: Int(port))
+        } else if let place = UpstreamServer(text.replacing("localhost", with: "127.0.0.1"), defaultPort: 9153) {
+            self.corefile.metrics = .init(host: place.address, port: place.port)
+        } else {
+            self.passOver(plugin, "names no address and port")
+        }
+    }
+
+    private static func timeToLive(_ option: CorefileDirective) -> UInt32? {
+        option.name == "ttl" && option.words.count == 2 ? Int32(option.words[1]).flatMap { UInt32(exactly: $0) } : nil
+    }
+}

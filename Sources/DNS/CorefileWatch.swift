@@ -1,0 +1,115 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// Keeps the server's settings as the ConfigMap `kube-system/coredns` says, tells of its faults by events, and serves
+/// the metrics while it asks for them.
+struct CorefileWatch: Sendable {
+    /// The retry delay when the port of the metrics is in use.
+    private static let retryDelay = Duration.seconds(10)
+    /// The lines that one event names.
+    private static let problemsMax = 8
+
+    private let responder: QueryResponder
+    private let addresses: [IPAddress]
+    private let client: KubernetesClient
+    private let events: EventRecorder
+    private let logger: Logger
+
+    init(responder: QueryResponder, configuration: DNSConfiguration, client: KubernetesClient, logger: Logger) {
+        self.responder = responder
+        self.addresses = configuration.addresses
+        self.client = client
+        self.logger = logger
+        let (host, clock) = (configuration.nodeName, responder.clock)
+        self.events = EventRecorder(client: client, component: "dns", host: host, clock: clock, logger: logger)
+    }
+
+    /// Watches until cancelled.
+    func run(seed: UInt64) async throws {
+        let clock = self.responder.clock
+        let informers = SharedInformers(client: self.client, clock: clock, seed: seed, logger: self.logger)
+        let (changes, change) = AsyncStream.makeStream(of: CoreV1.ConfigMap?.self, bufferingPolicy: .bufferingNewest(1))
+        try informers.informer(CoreV1.ConfigMap.self, namespace: "kube-system", fieldSelector: "metadata.name=coredns")
+            .onChange { _, new in change.yield(new) }
+        async let _ = informers.run()
+        async let _ = self.events.run()
+        await withTaskGroup(of: Void.self) { group in
+            var served: (address: Corefile.MetricsAddress, stop: AsyncStream<Never>.Continuation)?
+            for await configMap in changes {
+                self.apply(configMap)
+                let wanted = self.responder.service.withLock { $0.corefile.metrics }
+                guard wanted != served?.address else { continue }
+                served?.stop.finish()
+                await group.waitForAll()
+                served = nil
+                guard let wanted, let configMap else { continue }
+                let (stopped, stop) = AsyncStream<Never>.makeStream()
+                served = (wanted, stop)
+                group.addTask {
+                    async let _ = self.serveMetrics(at: wanted, askedBy: configMap)
+                    for await _ in stopped {}
+                }
+            }
+        }
+    }
+
+    private func apply(_ configMap: CoreV1.ConfigMap?) {
+        guard let configMap, let text = configMap.data["Corefile"] else {
+            if let configMap { self.warn(configMap, reason: "InvalidCorefile", "there is no key Corefile") }
+            return self.responder.service.withLock { $0.configure(.standard) }
+        }
+        do {
+            let reader = try CorefileReader(text)
+            self.responder.service.withLock { $0.configure(reader.corefile) }
+            guard !reader.problems.isEmpty else { return }
+            let message = reader.problems.prefix(Self.problemsMax).joined(separator: "; ")
+            self.warn(configMap, reason: "UnsupportedDirective", message)
+        } catch {
+            self.responder.service.withLock { $0.metrics.failedReloads += 1 }
+            let message = "line \(error.line): \(error.reason); the former settings stay"
+            self.warn(configMap, reason: "InvalidCorefile", message)
+        }
+    }
+
+    private func warn(_ configMap: CoreV1.ConfigMap, reason: String, _ message: String) {
+        self.logger.warning("the Corefile is not followed in full", metadata: [LogKey.error: "\(message)"])
+        self.events.record(configMap, .warning, reason: reason, message: message)
+    }
+
+    private func serveMetrics(at place: Corefile.MetricsAddress, askedBy configMap: CoreV1.ConfigMap) async throws {
+        let hosts = place.host.map { [$0] } ?? self.addresses.map(\.description)
+        let endpoints = hosts.map { HTTPEndpoint.tcp(host: $0, port: place.port) }
+        for attempt in 0... {
+            do {
+                let page = MetricsPage(responder: self.responder)
+                try await HTTPServer(addresses: endpoints, logger: self.logger, handler: page).run()
+            } catch {
+                try Task.checkCancellation()
+                if attempt == 0 { self.warn(configMap, reason: "MetricsNotServed", "prometheus: \(error)") }
+            }
+            try await self.responder.clock.sleep(for: Self.retryDelay)
+        }
+    }
+
+    private struct MetricsPage: HTTPHandler {
+        let responder: QueryResponder
+
+        func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+            let (metrics, counts) = self.responder.service.withLock { ($0.metrics, $0.cacheCounts) }
+            let isAsked = request.head.path.split(separator: "?").first == "/metrics"
+            let body = ByteBuffer(string: isAsked ? metrics.text(cacheCounts: counts) : "404 page not found\n")
+            let headers: HTTPHeaders = ["content-type": "text/plain; version=0.0.4; charset=utf-8"]
+            do {
+                try await response.respond(status: isAsked ? 200 : 404, headers: headers, body: body)
+            } catch {
+                response.reset()
+            }
+        }
+    }
+}

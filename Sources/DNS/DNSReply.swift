@@ -1,0 +1,130 @@
+internal import DNSMessages
+
+/// The reply to a `DNSQuery`, written in place: records are added section by section, for as long as they fit.
+struct DNSReply: Sendable {
+    /// A section of records; the raw value is the offset of its count in the header.
+    enum Section: Int {
+        case answer = 6
+        case authority = 8
+        case additional = 10
+    }
+
+    /// The longest message over UDP, which no common path has to fragment (DNS Flag Day 2020).
+    static let datagramSizeBytesMax = 1232
+    private static let extensionsSizeBytes = 11
+
+    private(set) var bytes: [UInt8] = []
+    private(set) var code = DNSResponseCode.noError
+    /// True once a record did not fit.
+    private(set) var isFull = false
+    /// The size that leaves room for the OPT record.
+    private var limit = 0
+    private var answersStart = 0
+    /// Hashes of the records so far: an RRset has no duplicates (RFC 2181 §5), while endpoints may be named twice.
+    private var written: Set<Int> = []
+
+    var answerCount: Int { Int(self.bytes[number: Section.answer.rawValue]) }
+
+    /// Starts over, with the query's header and its question as it was spelled.
+    mutating func begin(_ query: borrowing DNSQuery, overTCP: Bool) {
+        self.bytes.removeAll(keepingCapacity: true)
+        self.bytes.append(contentsOf: query.bytes[..<query.questionEnd])
+        // QR and RA are set; the opcode, RD and CD are the query's.
+        self.bytes[number: 2] = 0x8080 | query.bytes[number: 2] & 0x7910
+        self.bytes[number: 4] = query.questionEnd > DNSQuery.nameOffset ? 1 : 0
+        for index in 6..<DNSQuery.nameOffset { self.bytes[index] = 0 }
+        let offered = max(Int(query.extensions?.udpSizeBytesMax ?? 0), DNSMessage.plainUDPSizeBytesMax)
+        self.limit = overTCP ? DNSMessage.sizeBytesMax : min(offered, Self.datagramSizeBytesMax)
+        if query.extensions != nil { self.limit -= Self.extensionsSizeBytes }
+        (self.answersStart, self.isFull) = (query.questionEnd, false)
+        if !self.written.isEmpty { self.written.removeAll(keepingCapacity: self.written.count < 256) }
+    }
+
+    /// Adds a record.
+    /// - Parameters:
+    ///   - owner: its name, as a label (empty: none) before the question's name from an offset on.
+    ///   - data: appends its RDATA.
+    mutating func add(
+        _ type: DNSType,
+        to section: Section = .answer,
+        owner: (label: ArraySlice<UInt8>, offset: Int)? = nil,
+        seconds: UInt32,
+        data: (inout [UInt8]) -> Void
+    ) {
+        guard !self.isFull else { return }
+        let start = self.bytes.count
+        if let owner { self.bytes.append(contentsOf: owner.label) }
+        self.bytes.append(number: 0xC000 | UInt16(DNSQuery.nameOffset + (owner?.offset ?? 0)))
+        self.bytes.append(number: UInt32(type.rawValue) << 16 | UInt32(DNSQuestion.internet))
+        self.bytes.append(number: seconds)
+        self.bytes.append(number: UInt16(0))
+        let dataStart = self.bytes.count
+        data(&self.bytes)
+        self.bytes[number: dataStart - 2] = UInt16(self.bytes.count - dataStart)
+        var hasher = Hasher()
+        self.bytes[start...].withUnsafeBytes { hasher.combine(bytes: $0) }
+        guard self.written.insert(hasher.finalize()).inserted else { return self.bytes.removeSubrange(start...) }
+        self.keepRecord(from: start, in: section)
+    }
+
+    /// Adds the A or AAAA record of an address, if the question asks for it.
+    mutating func add(address: ArraySlice<UInt8>, for asked: DNSType, seconds: UInt32) {
+        let type = address.count == 4 ? DNSType.a : .aaaa
+        guard asked == type || asked == .any else { return }
+        self.add(type, seconds: seconds) { $0.append(contentsOf: address) }
+    }
+
+    /// Adds the records of another server's answer, whose TTLs have run down by its age.
+    mutating func relay(_ answer: PreparedAnswer, to query: borrowing DNSQuery, ageSeconds: UInt32) {
+        // The question has the same length in both, so that names point to the right places.
+        for record in answer.records where !self.isFull {
+            let start = self.bytes.count
+            self.bytes.append(contentsOf: answer.bytes[record.range])
+            let seconds = record.seconds - min(record.seconds, ageSeconds)
+            self.bytes[number: record.secondsOffset] = UInt16(seconds >> 16)
+            self.bytes[number: record.secondsOffset + 2] = UInt16(seconds & 0xFFFF)
+            self.keepRecord(from: start, in: record.section)
+        }
+        if answer.isAuthentic, query.wantsAuthenticity { self.bytes[3] |= 0x20 }
+        self.finish(answer.code, to: query)
+    }
+
+    /// Puts the one of the answers first whose turn it is, since most clients use the first address alone.
+    /// The answers must be all the records so far, and of one size.
+    mutating func rotateAnswers(turn: Int) {
+        let count = self.answerCount
+        guard count > 1 else { return }
+        let size = (self.bytes.count - self.answersStart) / count
+        for index in self.answersStart..<self.answersStart + size {
+            self.bytes.swapAt(index, index + turn % count * size)
+        }
+    }
+
+    /// Sets the response code, and adds the OPT record if the query has one (RFC 6891 §7).
+    mutating func finish(_ code: DNSResponseCode, to query: borrowing DNSQuery, isAuthoritative: Bool = false) {
+        self.code = code
+        if isAuthoritative { self.bytes[2] |= 0x04 }
+        self.bytes[3] |= code.rawValue & 0xF
+        guard query.extensions != nil else { return }
+        self.bytes.appendExtensions(code: code, wantsSignatures: query.wantsSignatures)
+        self.bytes[number: Section.additional.rawValue] += 1
+    }
+
+    private mutating func keepRecord(from start: Int, in section: Section) {
+        guard self.bytes.count > self.limit else { return self.bytes[number: section.rawValue] += 1 }
+        self.bytes.removeSubrange(start...)
+        self.isFull = true
+        // The additional section is a courtesy, for which no client has to ask again over TCP (RFC 2181 §9).
+        if section != .additional { self.bytes[2] |= 0x02 }
+    }
+}
+
+extension [UInt8] {
+    /// Appends this server's OPT record, which holds the upper bits of the response code.
+    mutating func appendExtensions(code: DNSResponseCode = .noError, wantsSignatures: Bool) {
+        self.append(0)
+        self.append(number: UInt32(DNSType.opt.rawValue) << 16 | UInt32(DNSReply.datagramSizeBytesMax))
+        self.append(number: UInt32(code.rawValue >> 4) << 24 | (wantsSignatures ? 0x8000 : 0))
+        self.append(number: UInt16(0))
+    }
+}

@@ -1,0 +1,134 @@
+internal import Core
+internal import DNSMessages
+
+/// A query and its reply. The listener of datagrams has one for all, whose buffers are used again.
+struct DNSExchange: Sendable {
+    var query = DNSQuery()
+    var reply = DNSReply()
+    var overTCP = false
+    /// The client's address, as `UInt128(mapping:)` has it.
+    var client: UInt128 = 0
+}
+
+/// All that the server knows, and its decision on each query. Pure: `QueryResponder` asks other servers.
+struct NameService: Sendable {
+    /// The outcome of a query.
+    enum Outcome: Equatable, Sendable {
+        /// The reply is written.
+        case answered
+        /// There is none.
+        case ignored
+        case pending(Errand)
+    }
+
+    /// The work that is left for a reply.
+    enum Errand: Equatable, Sendable {
+        case forward(UpstreamQuestion, Corefile.Route)
+        /// Answer with the records of another name: after a CNAME record of this TTL, or with nil as the name's own.
+        case follow(WireName, aliasSeconds: UInt32?)
+    }
+
+    var answers: ZoneAnswers
+    var metrics = DNSMetrics()
+    private(set) var corefile = Corefile()
+    /// For each route. Denials are kept apart, so that a flood of invented names displaces none that exist.
+    private var caches: [(success: AnswerCache, denial: AnswerCache)] = []
+
+    init(zone: ClusterZone, corefile: Corefile = .standard) {
+        self.answers = ZoneAnswers(zone)
+        self.configure(corefile)
+    }
+
+    var cacheCounts: (success: Int, denial: Int) {
+        self.caches.reduce((0, 0)) { ($0.0 + $1.success.count, $0.1 + $1.denial.count) }
+    }
+
+    /// Takes other settings, and forgets the answers that came by the former ones.
+    mutating func configure(_ corefile: Corefile) {
+        guard corefile != self.corefile else { return }
+        self.corefile = corefile
+        self.answers.settings = corefile.kubernetes
+        self.caches = corefile.routes.map(\.cache).map {
+            (AnswerCache(capacity: $0?.success.capacity ?? 0), AnswerCache(capacity: $0?.denial.capacity ?? 0))
+        }
+    }
+
+    /// Reads the query, and writes the reply if no other server is needed for it.
+    mutating func respond(to exchange: inout DNSExchange, now: Instant) -> Outcome {
+        let form = exchange.query.read()
+        guard form != .noQuery else { return .ignored }
+        exchange.reply.begin(exchange.query, overTCP: exchange.overTCP)
+        guard case .refused(let code) = form else { return self.answer(exchange.query, into: &exchange.reply, at: now) }
+        exchange.reply.finish(code, to: exchange.query)
+        return .answered
+    }
+
+    /// Caches an answer, unless its route has changed since it was asked for.
+    mutating func remember(
+        _ answer: PreparedAnswer,
+        to question: UpstreamQuestion,
+        by route: Corefile.Route,
+        now: Instant
+    ) {
+        guard let index = self.corefile.routes.firstIndex(of: route) else { return }
+        if answer.isDenial {
+            self.caches[index].denial.insert(answer, for: question, storedAt: now)
+        } else {
+            self.caches[index].success.insert(answer, for: question, storedAt: now)
+        }
+    }
+
+    private mutating func answer(_ query: borrowing DNSQuery, into reply: inout DNSReply, at now: Instant) -> Outcome {
+        if let name = self.corefile.rewrites[query.name] { return .pending(.follow(name, aliasSeconds: nil)) }
+        if let host = self.corefile.hosts[query.name] {
+            for address in host.addresses {
+                reply.add(address: address.bytes[...], for: query.type, seconds: host.timeToLiveSeconds)
+            }
+            reply.finish(.noError, to: query, isAuthoritative: true)
+            return .answered
+        }
+        let finding = self.answers.answer(query, into: &reply)
+        switch finding {
+        case .elsewhere:
+            return self.answerFromCache(query, into: &reply, at: now)
+        case .alias(let name):
+            let seconds = self.corefile.kubernetes.timeToLiveSeconds
+            guard query.asks(.cname) else { return .pending(.follow(name, aliasSeconds: seconds)) }
+            reply.add(.cname, seconds: seconds) { $0 += name.bytes + [0] }
+        case .exists, .noSuchName:
+            guard reply.answerCount == 0, !reply.isFull else { break }
+            // A client that is told that there is no such record believes it for a while.
+            guard self.answers.zone.isKnown else {
+                reply.finish(.serverFailure, to: query)
+                return .answered
+            }
+            self.answers.addAuthority(for: query, to: .authority, of: &reply)
+        }
+        reply.finish(finding == .noSuchName ? .nameError : .noError, to: query, isAuthoritative: true)
+        return .answered
+    }
+
+    private mutating func answerFromCache(
+        _ query: borrowing DNSQuery,
+        into reply: inout DNSReply,
+        at now: Instant
+    ) -> Outcome {
+        guard let index = self.corefile.routeIndex(for: query.name) else {
+            reply.finish(.serverFailure, to: query)
+            return .answered
+        }
+        let question = UpstreamQuestion(
+            name: query.name,
+            type: query.type,
+            wantsSignatures: query.wantsSignatures,
+            disablesChecking: query.disablesChecking
+        )
+        let found =
+            self.caches[index].success.answer(to: question, now: now)
+            ?? self.caches[index].denial.answer(to: question, now: now)
+        if self.corefile.routes[index].cache != nil { self.metrics.countLookup(isDenial: found?.answer.isDenial) }
+        guard let found else { return .pending(.forward(question, self.corefile.routes[index])) }
+        reply.relay(found.answer, to: query, ageSeconds: found.ageSeconds)
+        return .answered
+    }
+}
