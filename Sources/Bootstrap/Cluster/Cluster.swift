@@ -55,6 +55,7 @@ struct Cluster: Sendable {
             try await group.next()
             await self.restore()
             await self.installSnapshotDefinitions()
+            await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
             for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
             if self.options.endpoint != nil { group.addTask { try await self.followSharedKeys() } }

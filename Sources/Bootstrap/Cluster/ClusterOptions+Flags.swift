@@ -42,6 +42,7 @@ extension ClusterOptions {
         if self.hasCloudProvider { flags["--cloud-provider"] = "external" }
         if !self.hasLocalVolumes { flags["--local-volumes"] = "false" }
         if self.installsSnapshotDefinitions { flags["--volume-snapshots"] = "true" }
+        if self.hasAdminNetworkPolicy { flags["--admin-network-policy"] = "true" }
         if self.isWorker { flags["--worker"] = "true" }
         if self.hasStore { flags["--has-store"] = "true" }
         if self.isInKubeadmCluster { flags["--kubeadm-cluster"] = "true" }
@@ -54,7 +55,7 @@ extension ClusterOptions {
     /// The flags that all nodes of a cluster have in common.
     static let clusterWideFlags: Set = [
         "--pod-cidr", "--service-cidr", "--cluster-domain", "--network-backend", "--feature-gates", "--skip-phases",
-        "--local-volumes", "--volume-snapshots",
+        "--local-volumes", "--volume-snapshots", "--admin-network-policy",
     ]
 
     /// The flags that all control planes have in common, beside `clusterWideFlags`.

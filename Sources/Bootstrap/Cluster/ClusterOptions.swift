@@ -55,6 +55,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var hasLocalVolumes = true
     /// True if the definitions of VolumeSnapshots are made at the start.
     var installsSnapshotDefinitions = false
+    /// True if the definitions of AdminNetworkPolicies are made at the start, and nodes enforce them.
+    var hasAdminNetworkPolicy = false
     /// True if the store is to recover from a corrupt log by discarding everything after the damage.
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.

@@ -110,7 +110,10 @@ struct DefaultObjects: Sendable {
         RBACV1.ClusterRole {
             $0.metadata.name = Self.policyRoleName
             $0.metadata.annotations = [Self.autoupdate: "true"]
-            $0.rules = [("", ["namespaces", "pods"]), ("networking.k8s.io", ["networkpolicies"])].map { group, names in
+            $0.rules = [
+                ("", ["namespaces", "pods"]), ("networking.k8s.io", ["networkpolicies"]),
+                ("policy.networking.k8s.io", ["adminnetworkpolicies", "baselineadminnetworkpolicies"]),
+            ].map { group, names in
                 RBACV1.PolicyRule {
                     $0.verbs = ["list", "watch"]
                     $0.apiGroups = [group]

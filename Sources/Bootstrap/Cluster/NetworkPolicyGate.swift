@@ -22,8 +22,9 @@ struct NetworkPolicyGate: PodNetworkObserver {
     }
 
     private static func attachment(_ sandbox: AttachedSandbox) -> AttachedPod? {
-        guard let address = sandbox.addresses.compactMap({ IPAddress($0) }).first(where: \.isIPv4) else { return nil }
+        let addresses = sandbox.addresses.compactMap { IPAddress($0) }
+        guard !addresses.isEmpty else { return nil }
         let key = ObjectKey(namespace: sandbox.pod.namespace, name: sandbox.pod.name)
-        return AttachedPod(pod: key, uid: sandbox.pod.uid, labels: sandbox.labels, address: address)
+        return AttachedPod(pod: key, uid: sandbox.pod.uid, labels: sandbox.labels, addresses: addresses)
     }
 }

@@ -135,9 +135,10 @@ struct NodeComponents: Sendable {
         var compiler = PolicyCompiler(
             tableName: self.options.policyTableName,
             nodeName: self.options.nodeName,
-            nodePodRange: self.options.nodePodRange,
+            nodePodRanges: self.options.nodePodRanges,
             bridge: self.options.bridgeName
         )
+        compiler.hasAdminPolicies = self.options.hasAdminNetworkPolicy
         if !self.options.skippedPhases.contains(.dns), let service = IPAddress(self.options.dnsServiceAddress),
             let address = IPAddress(self.options.nodeAddress)
         {

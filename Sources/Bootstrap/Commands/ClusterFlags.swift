@@ -69,6 +69,9 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "Install the VolumeSnapshot CRDs and a class for local volumes: true or false.")
     var volumeSnapshots = false
 
+    @Option(help: "Install the AdminNetworkPolicy and BaselineAdminNetworkPolicy CRDs and enforce them: true or false.")
+    var adminNetworkPolicy = false
+
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
@@ -122,6 +125,7 @@ struct ClusterFlags: ParsableArguments {
         }
         options.hasLocalVolumes = self.localVolumes
         options.installsSnapshotDefinitions = self.volumeSnapshots
+        options.hasAdminNetworkPolicy = self.adminNetworkPolicy
         options.seccompDefault = self.seccompDefault
         options.podProcessesMax = self.podMaxPids
         guard self.schedulerConfig.first ?? "/" == "/" else {

@@ -7,14 +7,14 @@ package struct AttachedPod: Hashable, Sendable {
     let pod: ObjectKey
     let uid: String
     let labels: [String: String]
-    let address: IPAddress
+    let addresses: [IPAddress]
 
     /// - Parameter labels: the pod's labels when the sandbox was made.
-    package init(pod: ObjectKey, uid: String, labels: [String: String], address: IPAddress) {
+    package init(pod: ObjectKey, uid: String, labels: [String: String], addresses: [IPAddress]) {
         self.pod = pod
         self.uid = uid
         self.labels = labels
-        self.address = address
+        self.addresses = addresses
     }
 }
 
@@ -89,7 +89,7 @@ package final class AttachedPods: Sendable {
             return Snapshot(
                 version: state.version,
                 all: entries.map(\.value.attachment),
-                waiting: waiting.map(\.value.attachment.address)
+                waiting: waiting.flatMap(\.value.attachment.addresses)
             )
         }
     }

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 struct PodIsolation {
     /// The isolated pods that have the same grants.
     struct Group {
-        let addresses: [Int]
+        let addresses: [PolicyAddress]
         let grants: ParsedPolicy.Grants
     }
 
@@ -20,19 +20,17 @@ struct PodIsolation {
 
     typealias Selector = (pods: LabelSelector, peer: Peer)
 
-    let direction: ParsedPolicy.Direction
     /// The addresses of the pods that no policy isolates.
-    private(set) var open: [Int] = []
+    private(set) var open: [PolicyAddress] = []
     private(set) var groups: [Group] = []
-    private(set) var blocks: [(addresses: RangeSet<Int>, peer: Peer)] = []
+    private(set) var blocks: [(addresses: RangeSet<PolicyAddress>, peer: Peer)] = []
     private var neighbours: [String: [Selector]] = [:]
     private var others: [LabelSelector: [Selector]] = [:]
     private let namespaceLabels: [String: [String: String]]
 
-    init(_ direction: ParsedPolicy.Direction, of pods: [PolicyPod.Identity: [Int]], inputs: PolicyInputs) {
-        self.direction = direction
+    init(_ direction: ParsedPolicy.Direction, of pods: [PolicyPod.Identity: [PolicyAddress]], inputs: PolicyInputs) {
         self.namespaceLabels = inputs.namespaceLabels
-        var members: [ParsedPolicy.Grants: [Int]] = [:]
+        var members: [ParsedPolicy.Grants: [PolicyAddress]] = [:]
         for (pod, addresses) in pods {
             if let grants = Self.grants(direction, of: pod, policies: inputs.policies[pod.namespace] ?? [:]) {
                 members[grants, default: []] += addresses

@@ -5,7 +5,7 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// Enforces NetworkPolicies on one node: keeps its policy table as policies, pods and namespaces say.
+/// Enforces NetworkPolicies and admin policies on one node: keeps its table as they, pods and namespaces say.
 ///
 /// While the cluster has no policy there is no table, no timer and no watch but that of policies. The table stays when
 /// the enforcer ends, and a new one leaves it alone until it has listed everything.
@@ -16,6 +16,7 @@ package final class PolicyEnforcer: Sendable {
         var inputs = PolicyInputs()
         /// Grows with every change that may change the rules.
         var version = 0
+        var listedTiers: Set<AdminPolicy.Tier> = []
     }
 
     /// The time for which changes are batched before a transaction.
@@ -63,16 +64,50 @@ package final class PolicyEnforcer: Sendable {
         try informers.informer(NetworkingV1.NetworkPolicy.self).onChange { old, new in
             self.change { $0.update(from: old, to: new) }
         }
+        let tiers = self.compiler.hasAdminPolicies ? AdminPolicy.Tier.allCases : []
         try await Self.watching(informers) {
-            while true {
-                try await self.rest(nft)
-                try await self.enforce(nft, seed: seed)
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for tier in tiers { group.addPart(tier.kind) { try await self.follow(tier, seed: seed) } }
+                group.addTask {
+                    while self.state.withLock({ $0.listedTiers.count < tiers.count }) {
+                        try Task.checkCancellation()
+                        await self.attachments.bell.wait()
+                    }
+                    while true {
+                        try await self.rest(nft)
+                        try await self.enforce(nft, seed: seed)
+                    }
+                }
+                try await group.next()
+            }
+        }
+    }
+
+    /// Watches the admin policies of a tier, and tells by events of the fields that cannot be read.
+    private func follow(_ tier: AdminPolicy.Tier, seed: UInt64) async throws {
+        let feed = ObjectFeed(of: tier.resource, client: self.client, digest: AdminPolicy.init)
+        try await feed.run(clock: self.clock, seed: seed, logger: self.logger) { change in
+            self.change { $0.update(change, in: tier) }
+            if self.state.withLock({ $0.listedTiers.insert(tier).inserted }) { self.attachments.bell.ring() }
+            let seen: [AdminPolicy] =
+                switch change {
+                case .replace(let all): all
+                case .upsert(let policy): [policy]
+                case .remove: []
+                }
+            for policy in seen where !policy.problems.isEmpty {
+                let reference = CoreV1.ObjectReference {
+                    $0.apiVersion = "\(tier.resource.group)/\(tier.resource.version)"
+                    ($0.kind, $0.name, $0.uid) = (tier.kind, policy.name, policy.uid)
+                }
+                let message = policy.problems.prefix(4).joined(separator: "; ")
+                self.events.record(reference, .warning, reason: "InvalidPolicy", message: message)
             }
         }
     }
 
     private var nodeName: String { self.compiler.nodeName }
-    private var hasPolicies: Bool { self.state.withLock { !$0.inputs.policies.isEmpty } }
+    private var hasPolicies: Bool { self.state.withLock { $0.inputs.hasPolicies } }
 
     private func change(_ update: (inout PolicyInputs) -> Bool) {
         let matters = self.state.withLock { state in
@@ -123,6 +158,11 @@ package final class PolicyEnforcer: Sendable {
             .onChange { old, new in self.change { $0.update(from: old, to: new) } }
         try informers.informer(CoreV1.Namespace.self).onChange { old, new in
             self.change { $0.update(from: old, to: new) }
+        }
+        if self.compiler.hasAdminPolicies {
+            try informers.informer(CoreV1.Node.self).onChange { old, new in
+                self.change { $0.update(from: old, to: new) }
+            }
         }
         defer { self.state.withLock { $0.inputs.forgetAllButPolicies() } }
         async let _ = self.events.run()

@@ -1,18 +1,54 @@
 internal import Core
 package import KubernetesAPI
-internal import KubernetesClient
+package import KubernetesClient
 
-/// The cluster's NetworkPolicies, pods and namespaces, each parsed once, when it changes.
+/// The cluster's policies, pods, namespaces and nodes, each parsed once, when it changes.
 ///
 /// Every `update` takes an informer's change, and returns true if the rules may differ after it.
 package struct PolicyInputs: Sendable {
     /// By namespace, then by name.
     private(set) var policies: [String: [String: ParsedPolicy]] = [:]
     private(set) var namespaceLabels: [String: [String: String]] = [:]
+    /// By tier, then by name.
+    private(set) var adminPolicies: [AdminPolicy.Tier: [String: AdminPolicy]] = [:]
     private var pods: [ObjectKey: PolicyPod] = [:]
+    private var nodes: [String: Node] = [:]
+
+    /// The part of a node that the `nodes` peer of an admin policy depends on.
+    private struct Node: Equatable {
+        let labels: [String: String]
+        let addresses: [PolicyAddress]
+    }
 
     /// An empty cluster.
     package init() {}
+
+    /// True if there is a policy of any kind.
+    var hasPolicies: Bool { !self.policies.isEmpty || self.adminPolicies.values.contains { !$0.isEmpty } }
+
+    /// Notes a change of the admin policies of a tier.
+    @discardableResult
+    package mutating func update(_ change: ObjectFeed<AdminPolicy>.Change, in tier: AdminPolicy.Tier) -> Bool {
+        let before = self.adminPolicies[tier] ?? [:]
+        switch change {
+        case .replace(let all): self.adminPolicies[tier] = Dictionary(all.map { ($0.name, $0) }) { $1 }
+        case .upsert(let policy): self.adminPolicies[tier, default: [:]][policy.name] = policy
+        case .remove(let policy): self.adminPolicies[tier]?[policy.name] = nil
+        }
+        return self.adminPolicies[tier] ?? [:] != before
+    }
+
+    /// Notes a change of a node.
+    @discardableResult
+    package mutating func update(from old: CoreV1.Node?, to new: CoreV1.Node?) -> Bool {
+        guard let name = (new ?? old)?.metadata.name else { return false }
+        let parsed = new.map { node in
+            let addresses = node.status.addresses.compactMap { IPAddress($0.address)?.policyAddress }
+            return Node(labels: node.metadata.labels, addresses: addresses.filter { $0 != .max })
+        }
+        defer { self.nodes[name] = parsed }
+        return self.nodes[name] != parsed
+    }
 
     /// Notes a change of a NetworkPolicy.
     @discardableResult
@@ -43,29 +79,39 @@ package struct PolicyInputs: Sendable {
         return self.namespaceLabels[name] != labels
     }
 
-    /// Forgets pods and namespaces, once their watches have ended.
+    /// Forgets pods, namespaces and nodes, once their watches have ended.
     mutating func forgetAllButPolicies() {
-        (self.pods, self.namespaceLabels) = ([:], [:])
+        (self.pods, self.namespaceLabels, self.nodes) = ([:], [:], [:])
+    }
+
+    /// The addresses of the nodes that a selector matches.
+    func addresses(ofNodes selector: LabelSelector) -> RangeSet<PolicyAddress> {
+        RangeSet(self.nodes.values.filter { selector.matches($0.labels) }.flatMap(\.addresses).map { $0..<$0 + 1 })
     }
 
     /// The owner of each pod address. A status lags behind: for the node's own pods the runtime's word goes first, and
     /// an address that two pods claim with equal standing is nobody's.
-    func owners(on nodeName: String, range: Range<Int>, attached: [AttachedPod]) -> [Int: PolicyPod.Identity] {
-        var claims: [Int: (standing: PolicyPod.Standing, identity: PolicyPod.Identity?)] = [:]
+    func owners(
+        on nodeName: String,
+        ranges: RangeSet<PolicyAddress>,
+        attached: [AttachedPod]
+    ) -> [PolicyAddress: PolicyPod.Identity] {
+        var claims: [PolicyAddress: (standing: PolicyPod.Standing, identity: PolicyPod.Identity?)] = [:]
         for pod in self.pods.values {
-            guard let address = pod.address, range.contains(address) == (pod.nodeName == nodeName) else { continue }
-            if let rival = claims[address], rival.standing >= pod.standing {
+            for address in pod.addresses where ranges.contains(address) == (pod.nodeName == nodeName) {
+                guard let rival = claims[address], rival.standing >= pod.standing else {
+                    claims[address] = (pod.standing, pod.identity)
+                    continue
+                }
                 if rival.standing == pod.standing, rival.identity != pod.identity { claims[address]?.identity = nil }
-            } else {
-                claims[address] = (pod.standing, pod.identity)
             }
         }
         var owners = claims.compactMapValues(\.identity)
         for attachment in attached {
-            guard let address = attachment.address.ipv4Number else { continue }
             // A static pod may have no mirror pod, and the watch may be behind the kubelet's.
             let known = self.pods[attachment.pod].flatMap { $0.uid == attachment.uid ? $0.identity : nil }
-            owners[address] = known ?? .init(namespace: attachment.pod.namespace, labels: attachment.labels)
+            let identity = known ?? .init(namespace: attachment.pod.namespace, labels: attachment.labels)
+            for address in attachment.addresses { owners[address.policyAddress] = identity }
         }
         return owners
     }

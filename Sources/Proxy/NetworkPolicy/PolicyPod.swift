@@ -18,7 +18,8 @@ struct PolicyPod: Hashable, Sendable {
     /// The UID that the pod's sandbox has: for a mirror pod that of its static pod.
     let uid: String
     let nodeName: String
-    let address: Int?
+    /// One of each family at most.
+    let addresses: [PolicyAddress]
     let standing: Standing
     private(set) var identity: Identity
 
@@ -28,7 +29,9 @@ struct PolicyPod: Hashable, Sendable {
         guard !spec.hostNetwork, status.phase != "Succeeded", status.phase != "Failed" else { return nil }
         self.uid = metadata.annotations["kubernetes.io/config.mirror"] ?? metadata.uid
         self.nodeName = spec.nodeName
-        self.address = ([status.podIP] + status.podIPs.map(\.ip)).lazy.compactMap { IPAddress($0)?.ipv4Number }.first
+        let addresses = ([status.podIP] + status.podIPs.map(\.ip)).compactMap { IPAddress($0) }
+        self.addresses = IPFamily.allCases.compactMap { family in addresses.first { $0.family == family }?.policyAddress
+        }
         let isReady = status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
         self.standing = metadata.deletionTimestamp != nil ? .terminating : isReady ? .ready : .unready
         self.identity = Identity(namespace: metadata.namespace, labels: metadata.labels)

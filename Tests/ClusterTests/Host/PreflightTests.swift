@@ -90,6 +90,7 @@ struct PreflightTests {
         (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
         options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
         options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
+        options.hasAdminNetworkPolicy = true
         (options.hasLocalVolumes, options.installsSnapshotDefinitions, options.hasCloudProvider) = (false, true, true)
         #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }

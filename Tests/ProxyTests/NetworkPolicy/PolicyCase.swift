@@ -57,7 +57,7 @@ struct PolicyCase: Sendable {
         "\(kind)Selector: {matchExpressions: [{\(expression)}]}"
     }
 
-    static let all = Self.isolation + Self.selectors + Self.ports + Self.blocks + Self.sums
+    static let all = Self.isolation + Self.selectors + Self.ports + Self.blocks + Self.admin + Self.sums
 
     private static let isolation: [PolicyCase] = [
         .init("no policy") { _, _, _ in true },
@@ -193,7 +193,9 @@ struct PolicyCase: Sendable {
             to,
             port in from.ns != "x" || (to.half == 1 && port == to.web)
         },
-        .init("an IPv6 block", ingress(nil, "{from: [{ipBlock: {cidr: '::/0'}}]}")) { _, to, _ in to.ns != "x" },
+        .init("a block of the other family", ingress(nil, "{from: [{ipBlock: {cidr: '::/0'}}]}")) { _, to, _ in
+            to.ns != "x"
+        },
     ]
 
     private static let sums: [PolicyCase] = [

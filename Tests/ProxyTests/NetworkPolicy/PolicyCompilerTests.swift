@@ -13,7 +13,12 @@ struct PolicyCompilerTests {
 
     init() throws {
         let range = try #require(CIDR("10.244.0.0/24"))
-        self.compiler = PolicyCompiler(tableName: "martlet-policy", nodeName: "n0", nodePodRange: range, bridge: "br0")
+        self.compiler = PolicyCompiler(
+            tableName: "martlet-policy",
+            nodeName: "n0",
+            nodePodRanges: [range],
+            bridge: "br0"
+        )
         for name in ["x", "kube-system"] { self.addNamespace(name) }
     }
 
@@ -77,7 +82,7 @@ struct PolicyCompilerTests {
         #expect(self.keys("ingress-pods") == ["10.244.0.3"])
         let address = try #require(IPAddress("10.244.0.3"))
         let key = ObjectKey(namespace: "x", name: "a-new")
-        let new = [AttachedPod(pod: key, uid: "uid-a-new", labels: ["pod": "a"], address: address)]
+        let new = [AttachedPod(pod: key, uid: "uid-a-new", labels: ["pod": "a"], addresses: [address])]
         #expect(self.keys("ingress-pods", attached: new) == [])
         #expect(self.keys("ingress-peers", attached: new) == ["10.244.1.2"])
         // The labels are the API's as soon as it has told of the pod.
@@ -105,6 +110,26 @@ struct PolicyCompilerTests {
         try self.setPolicy(PolicyCase.egress(nil, rule))
         self.setPod("a", at: "10.244.0.2")
         #expect(self.keys("dns-clients") == protocols.split(separator: " ").map { "10.244.0.2 . \($0)" })
+    }
+
+    @Test(arguments: [
+        ("{action: Deny, to: [{nodes: {}}]}", "accept accept"),
+        ("{action: Deny, to: [{namespaces: {}}], ports: [{namedPort: dns}]}", "accept drop"),
+        (
+            "{action: Allow, to: [{namespaces: {}}], ports: [{portNumber: {port: 53}}]}, {action: Deny, to: [{networks: [0.0.0.0/0]}]}",
+            "accept drop"
+        ),
+    ])
+    mutating func adminPoliciesSeeTheDNSServerAsAPodAlone(rules: String, verdicts: String) throws {
+        let (service, node) = (try #require(IPAddress("10.96.0.10")), try #require(IPAddress("192.0.2.1")))
+        self.compiler.dns = .init(service: service, address: node, port: 10053)
+        let yaml = "{metadata: {name: n0}, status: {addresses: [{address: 192.0.2.1}]}}"
+        self.inputs.update(from: nil, to: try PolicyCase.object(yaml) as CoreV1.Node)
+        let policy = try YAMLReader.value(Array("spec: {subject: {namespaces: {}}, egress: [\(rules)]}".utf8))
+        self.inputs.update(.replace([AdminPolicy(policy)]), in: .admin)
+        self.setPod("a", at: "10.244.0.2")
+        let elements = self.compiler.table(for: self.inputs).collections["dns-clients"]?.elements
+        #expect(["tcp", "udp"].map { elements?["10.244.0.2 . \($0)"] ?? "none" }.joined(separator: " ") == verdicts)
     }
 
     @Test mutating func aNewReplicaChangesElementsAlone() throws {
@@ -139,7 +164,7 @@ struct PolicyCompilerTests {
         // No link has this name, so that no packet of the machine meets the rules.
         let name = "martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         let range = try #require(CIDR("10.244.0.0/24"))
-        self.compiler = PolicyCompiler(tableName: name, nodeName: "n0", nodePodRange: range, bridge: "martlet-none")
+        self.compiler = PolicyCompiler(tableName: name, nodeName: "n0", nodePodRanges: [range], bridge: "martlet-none")
         let (nft, clock) = (try NftClient(), ContinuousClock())
         var (table, script, kernel) = (NftTable(name: name), "", KernelTable(nft))
         let compiling = clock.measure { table = self.compiler.table(for: self.inputs) }

@@ -1,6 +1,7 @@
 import Core
 import Foundation
 import KubernetesAPI
+import KubernetesClient
 import Proxy
 import Testing
 
@@ -12,36 +13,62 @@ struct PolicyMatrixTests {
         var scripts: [String]
         /// Connections as `from to port`: the prober waits for these, and reports all that it sees.
         var expected: [String]
+        /// True if all must find their neighbours anew, under the step's policies.
+        var forgetsNeighbours: Bool
     }
+
+    /// A cluster. The cases are written for IPv4, and tried in the first of its families.
+    struct Layout: Sendable {
+        let nodeCount: Int
+        let families: [IPFamily]
+
+        /// A text with its addresses and blocks in a family: 10.244.0.0/24 becomes fd00::10.244.0.0/120.
+        func translated(_ text: String, to family: IPFamily? = nil) -> String {
+            guard family ?? self.families[0] == .ipv6 else { return text }
+            return text.replacing(#/::/0|(\d+\.\d+\.\d+\.\d+)(?:/(\d+))?/#) { match in
+                guard let address = match.1 else { return "0.0.0.0/0" }
+                guard let length = match.2.flatMap({ Int($0) }) else { return "fd00::\(address)" }
+                return length == 0 ? "'::/0'" : "fd00::\(address)/\(96 + length)"
+            }
+        }
+
+        /// An address or block in each family.
+        func each(_ text: String) -> [String] { self.families.map { self.translated(text, to: $0) } }
+    }
+
+    private static let layouts = [(1, [IPFamily.ipv4]), (2, [.ipv4]), (2, [.ipv6]), (1, [.ipv6, .ipv4])].map(
+        Layout.init
+    )
 
     private static let ports = ["tcp80", "tcp81", "udp80", "udp81", "sctp80"]
     private static let isPossible =
         getuid() == 0 && ["/usr/sbin/nft", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
 
-    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: [1, 2])
-    func onlyWhatPoliciesAllowGetsThrough(nodeCount: Int) throws {
-        let ranges = nodeCount == 1 ? ["10.244.0.0/23"] : ["10.244.0.0/24", "10.244.1.0/24"]
-        let nodes = try ranges.enumerated().map { index, range in
+    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: layouts)
+    func onlyWhatPoliciesAllowGetsThrough(in layout: Layout) throws {
+        let ranges = layout.nodeCount == 1 ? ["10.244.0.0/23"] : ["10.244.0.0/24", "10.244.1.0/24"]
+        let nodes = ranges.enumerated().map { index, range in
             PolicyCompiler(
                 tableName: "martlet-policy",
                 nodeName: "n\(index)",
-                nodePodRange: try #require(CIDR(range)),
+                nodePodRanges: layout.each(range).compactMap { CIDR($0) },
                 bridge: "br0"
             )
         }
-        let cluster = try Self.cluster(nodeCount: nodeCount)
+        let cluster = try Self.cluster(layout)
         var tables: [NftTable] = []
         let steps = try PolicyCase.all.map { entry in
-            let inputs = try Self.adding(entry.specs, to: cluster)
+            let inputs = try Self.adding(entry.specs.map { layout.translated($0) }, to: cluster)
             let next = nodes.map { $0.table(for: inputs) }
             defer { tables = next }
             let updates = zip(next, tables).map { $0.updateScript(from: $1) ?? "" }
             return Step(
                 scripts: tables.isEmpty ? next.map { $0.replacementScript() } : updates,
-                expected: Self.allowed(entry)
+                expected: Self.allowed(entry),
+                forgetsNeighbours: entry.name == "both ends must agree"
             )
         }
-        let lines = try Self.probe(steps, nodeCount: nodeCount)
+        let lines = try Self.probe(steps, in: layout)
         try #require(lines.count == steps.count, "\(lines.suffix(12).map { $0.prefix(300) })")
         for (index, entry) in PolicyCase.all.enumerated() {
             let (seen, wanted) = (Set(lines[index].split(separator: ",").map(String.init)), Set(steps[index].expected))
@@ -58,8 +85,13 @@ struct PolicyMatrixTests {
         }
     }
 
-    private static func cluster(nodeCount: Int) throws -> PolicyInputs {
+    private static func cluster(_ layout: Layout) throws -> PolicyInputs {
         var inputs = PolicyInputs()
+        for (name, address) in [("one", "192.0.2.2"), ("two", "10.244.1.33")] {
+            let yaml =
+                "{metadata: {name: \(name), labels: {edge: \(name)}}, status: {addresses: [{address: '\(address)'}]}}"
+            inputs.update(from: nil, to: try PolicyCase.object(layout.translated(yaml)) as CoreV1.Node)
+        }
         for (name, more) in [("x", ", live: one"), ("y", ", live: two"), ("z", "")] {
             let yaml = "metadata: {name: '\(name)', labels: {ns: '\(name)'\(more)}}"
             inputs.update(from: nil, to: try PolicyCase.object(yaml) as CoreV1.Namespace)
@@ -68,9 +100,9 @@ struct PolicyMatrixTests {
             let yaml = """
                 metadata: {namespace: '\(pod.ns)', name: \(pod.name), labels: {pod: \(pod.name)}}
                 spec:
-                  nodeName: n\(pod.half % nodeCount)
+                  nodeName: n\(pod.half % layout.nodeCount)
                   containers: [{name: c, ports: [{name: web, containerPort: \(pod.web.dropFirst(3))}]}]
-                status: {podIP: \(pod.address)}
+                status: {podIPs: [\(layout.each(pod.address).map { "{ip: '\($0)'}" }.joined(separator: ", "))]}
                 """
             inputs.update(from: nil, to: try PolicyCase.object(yaml) as CoreV1.Pod)
         }
@@ -81,6 +113,11 @@ struct PolicyMatrixTests {
         var inputs = cluster
         for (index, text) in specs.enumerated() {
             let (namespace, spec) = text.hasPrefix("{") ? ("x", text[...]) : (text.prefix(1), text.dropFirst(2))
+            if let tier = ["A": AdminPolicy.Tier.admin, "B": .baseline][namespace] {
+                let object = try YAMLReader.value(Array("{metadata: {name: p\(index)}, spec: \(spec)}".utf8))
+                inputs.update(.upsert(AdminPolicy(object)), in: tier)
+                continue
+            }
             let yaml = "{metadata: {namespace: '\(namespace)', name: p\(index)}, spec: \(spec)}"
             inputs.update(from: nil, to: try PolicyCase.object(yaml) as NetworkingV1.NetworkPolicy)
         }
@@ -88,28 +125,36 @@ struct PolicyMatrixTests {
     }
 
     /// Returns a line for each step, with the connections that were made.
-    private static func probe(_ steps: [Step], nodeCount: Int) throws -> [Substring] {
+    private static func probe(_ steps: [Step], in layout: Layout) throws -> [Substring] {
         let plan = FileManager.default.temporaryDirectory.appending(path: "martlet-policy-\(UUID().uuidString)")
         try JSONEncoder().encode(steps).write(to: plan)
         defer { try? FileManager.default.removeItem(at: plan) }
-        let parties = PolicyParty.all.map { "\($0.id)=\($0.address)" }.joined(separator: " ")
+        let parties = PolicyParty.all.map { "\($0.id)=\(layout.translated($0.address))" }.joined(separator: " ")
         let command = "/usr/bin/python3 - '\(plan.path)' \(parties) <<'PYTHON'\n\(Self.prober)\nPYTHON"
-        return try NftKernelTests.run(Self.network(nodeCount: nodeCount) + "\n" + command).split(separator: "\n")
+        let script = layout.translated(Self.network(nodeCount: layout.nodeCount)) + "\n" + command
+        return try NftKernelTests.run(script).split(separator: "\n")
     }
 
     /// out ─ n0 ─ n1, each node with a bridge for its pods.
     private static func network(nodeCount: Int) -> String {
         let length = nodeCount == 1 ? 23 : 24
-        let pods = PolicyParty.pods.map { "pod \($0.id) \($0.half % nodeCount) \($0.address)" }
+        let pods = PolicyParty.pods.map { pod in
+            let node = pod.half % nodeCount
+            return "pod \(pod.id) \(node) \(pod.address)/\(length) 10.244.\(node).1"
+        }
+        let bridges = (0..<nodeCount).map { "node n\($0) 10.244.\($0).1/\(length)" }
         return """
             exec 2>&1; set -e; export PATH=$PATH:/usr/sbin:/sbin
             mkdir -p /run/netns && mount -t tmpfs tmpfs /run/netns
             within() { local name=$1; shift; printf '%s\\n' "$@" | ip -n $name -batch -; }
             printf 'netns add %s\\n' n0 n1 \(PolicyParty.all.map(\.id).joined(separator: " ")) | ip -batch -
-            for n in \(nodeCount == 1 ? "0" : "0 1"); do
-                within n$n 'link add br0 up type bridge' "address add 10.244.$n.1/\(length) dev br0"
-                ip netns exec n$n sysctl -qw net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1
-            done
+            ip -all netns exec sysctl -qw net.ipv6.conf.default.accept_dad=0 >/dev/null
+            node() {
+                within $1 'link add br0 up type bridge' "address add $2 dev br0"
+                ip netns exec $1 sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 \\
+                    net.bridge.bridge-nf-call-ip{,6}tables=1
+            }
+            \(bridges.joined(separator: "\n"))
             within n0 'link add up0 up type veth peer name eth0 netns out' 'address add 192.0.2.1/24 dev up0' \\
                 'link add up1 up type veth peer name eth0 netns n1' 'address add 198.51.100.1/24 dev up1' \\
                 'route add default via 198.51.100.2'
@@ -117,7 +162,7 @@ struct PolicyMatrixTests {
             within n1 'link set eth0 up' 'address add 198.51.100.2/24 dev eth0' 'route add default via 198.51.100.1'
             pod() {
                 within n$2 "link add v$1 up master br0 type veth peer name eth0 netns $1"
-                within $1 'link set eth0 up' "address add $3/\(length) dev eth0" "route add default via 10.244.$2.1"
+                within $1 'link set eth0 up' "address add $3 dev eth0" "route add default via $4"
             }
             \(pods.joined(separator: "\n"))
             """
@@ -129,12 +174,13 @@ struct PolicyMatrixTests {
         import ctypes, json, os, select, struct, subprocess, sys, time
         from socket import *
         address = dict(word.split("=") for word in sys.argv[2:])
-        party = {value: key for key, value in address.items()}
+        family = AF_INET6 if ":" in address["out"] else AF_INET
+        party = {inet_pton(family, value): key for key, value in address.items()}
         spaces = {name: os.open("/run/netns/" + name, os.O_RDONLY) for name in [*address, "n0", "n1"]}
         setns = ctypes.CDLL(None).setns
         def opened(name, kind, port, protocol=0):
             assert setns(spaces[name], 0) == 0
-            made = socket(AF_INET, kind | SOCK_NONBLOCK, protocol)
+            made = socket(family, kind | SOCK_NONBLOCK, protocol)
             made.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1)
             made.bind(("", port))
             return made
@@ -150,6 +196,8 @@ struct PolicyMatrixTests {
             for node, script in enumerate(step["scripts"]):
                 assert setns(spaces[f"n{node}"], 0) == 0
                 if script: subprocess.run(["nft", "-f", "-"], input=script, text=True, check=True)
+            if step["forgetsNeighbours"]:
+                subprocess.run("ip -all netns exec ip neighbour flush all".split(), capture_output=True, check=True)
             poll, waiting, seen = select.epoll(), {}, set()
             for server, text in servers.items():
                 poll.register(server, select.EPOLLIN)
@@ -170,9 +218,9 @@ struct PolicyMatrixTests {
                         if each not in servers:
                             if each.getsockopt(SOL_SOCKET, SO_ERROR) == 0: seen.add(text)
                             continue
-                        data, (sender, port) = each.recvfrom(100)
-                        if "sctp" in text: port = int.from_bytes(data[20:22], "big")
-                        if port == source: seen.add(f"{party[sender]} {text}")
+                        data, (sender, port, *_) = each.recvfrom(100)
+                        if "sctp" in text: port = int.from_bytes(data[-12:-10], "big")
+                        if port == source: seen.add(f"{party[inet_pton(family, sender)]} {text}")
             deadline = time.monotonic() + patience
             while True:
                 for a, b in pairs:
