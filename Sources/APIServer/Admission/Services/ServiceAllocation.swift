@@ -65,13 +65,7 @@ struct ServiceAllocation: AdmissionStep {
         old: CoreV1.Service?,
         attributes: inout AdmissionAttributes
     ) async throws {
-        if service.spec.type == "ExternalName" {
-            service.spec.clusterIP = ""
-            service.spec.clusterIPs = []
-            service.spec.ipFamilies = []
-            service.spec.ipFamilyPolicy = nil
-            return
-        }
+        guard service.spec.type != "ExternalName" else { return }
         if service.spec.clusterIPs.isEmpty, !service.spec.clusterIP.isEmpty {
             service.spec.clusterIPs = [service.spec.clusterIP]
         }

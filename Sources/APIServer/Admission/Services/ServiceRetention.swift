@@ -20,7 +20,9 @@ enum ServiceRetention {
             if spec.clusterIPs.isEmpty { spec.clusterIPs = old.clusterIPs }
         }
         // Who knows only the first address changes only that.
-        if spec.clusterIP != old.clusterIP, spec.clusterIPs == old.clusterIPs { spec.clusterIPs = [spec.clusterIP] }
+        if spec.clusterIP != old.clusterIP, spec.clusterIPs == old.clusterIPs {
+            spec.clusterIPs = spec.clusterIP.isEmpty ? [] : [spec.clusterIP]
+        }
         if spec.ipFamilies.isEmpty { spec.ipFamilies = old.ipFamilies }
         if spec.ipFamilyPolicy == nil { spec.ipFamilyPolicy = old.ipFamilyPolicy }
     }
@@ -42,7 +44,14 @@ enum ServiceRetention {
         if old.needsHealthCheck, !spec.needsHealthCheck, spec.healthCheckNodePort == old.healthCheckNodePort {
             spec.healthCheckNodePort = 0
         }
-        if spec.type == "ExternalName" { spec.internalTrafficPolicy = nil }
+        if spec.type == "ExternalName" {
+            spec.internalTrafficPolicy = nil
+            if spec.clusterIP == old.clusterIP, spec.clusterIPs.isEmpty || spec.clusterIPs == old.clusterIPs {
+                (spec.clusterIP, spec.clusterIPs) = ("", [])
+            }
+            if spec.ipFamilies == old.ipFamilies { spec.ipFamilies = [] }
+            if spec.ipFamilyPolicy == old.ipFamilyPolicy { spec.ipFamilyPolicy = nil }
+        }
         if old.type == "LoadBalancer", spec.type != "LoadBalancer" {
             if spec.allocateLoadBalancerNodePorts == old.allocateLoadBalancerNodePorts {
                 spec.allocateLoadBalancerNodePorts = nil
