@@ -30,9 +30,11 @@ extension ClusterOptions {
 
     /// The address with which packets of the second family leave the machine now.
     var detectedSecondAddress: IPAddress? {
+        // A provider refuses a node that claims an address which it does not know.
+        guard let range = self.secondPodRange, !self.hasCloudProvider else { return nil }
         // A machine with a route but no address of its own would use one of the pods' bridge.
-        self.secondPodRange.flatMap { range in
-            NodeAddress.address(towards: NodeAddress.elsewhere(range.family)).flatMap { range.contains($0) ? nil : $0 }
+        return NodeAddress.address(towards: NodeAddress.elsewhere(range.family)).flatMap {
+            range.contains($0) ? nil : $0
         }
     }
 

@@ -36,6 +36,7 @@ extension ClusterFlags {
         (options.isNodeAddressFixed, options.isSecondNodeAddressFixed) = (primary != nil, second != nil)
         // A machine without a network is reached at the gateway of its pods.
         options.nodeAddress = (primary ?? NodeAddress.detect(families[0]))?.description ?? options.podGateway
+        options.hasCloudProvider = try self.cloud.isExternal()
         options.secondNodeAddress = second ?? options.detectedSecondAddress
         return options
     }

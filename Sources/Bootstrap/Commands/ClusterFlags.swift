@@ -119,7 +119,6 @@ struct ClusterFlags: ParsableArguments {
         options.kubeletPort = self.kubeletPort
         options.dnsPort = self.dnsPort
         options.domain = self.clusterDomain
-        options.hasCloudProvider = try self.cloud.isExternal()
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }

@@ -18,7 +18,8 @@ struct VirtualIPHolder: Sendable {
     static func problem(of address: IPAddress) async -> String? {
         let route = try? await Program("ip")?.output(["-oneline", "route", "get", "\(address)"])
         // Broadcast addresses and the machine's own are named by their kind first.
-        guard route?.hasPrefix("\(address) dev ") != true else { return nil }
+        let onLink = address.isIPv4 ? "\(address) dev " : "\(address) from :: dev "
+        guard route?.hasPrefix(onLink) != true else { return nil }
         return "--control-plane-vip \(address) is not a free address on this machine's link"
     }
 

@@ -56,7 +56,7 @@ struct ClusterTeardown {
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
-            // That of `ip` is an earlier version's, or that of the host of local nodes.
+            // That of `ip` is an earlier version's.
             for family in [NftTable.Family.inet, .ip] {
                 try await NftClient().remove(table: self.options.tableName, family: family)
             }

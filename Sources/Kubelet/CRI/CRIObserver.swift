@@ -6,6 +6,8 @@ internal import Wire
 /// Asks the runtime what it holds of a pod.
 struct CRIObserver: Sendable {
     let cri: CRIClient
+    /// The node's addresses, whose first one decides the order of a pod's.
+    var nodeIPs: [String] = []
 
     /// Looks at one pod. `known` spares questions about containers that have ended, which no longer change.
     func observe(podUID: String, known: PodObservation) async throws(CRIError) -> PodObservation {
@@ -35,22 +37,24 @@ struct CRIObserver: Sendable {
         )
         guard item.state == .sandboxReady else { return dead }
         do throws(CRIError) {
-            return Self.sandbox(try await self.cri.podSandboxStatus(item.id))
+            return Self.sandbox(try await self.cri.podSandboxStatus(item.id), nodeIPs: self.nodeIPs)
         } catch {
             guard error.isNotFound else { throw error }
             return dead
         }
     }
 
-    /// Reads a sandbox's status.
-    static func sandbox(_ status: CRI.PodSandboxStatus) -> ObservedSandbox {
-        let ips = [status.network.ip] + status.network.additionalIps.map(\.ip)
+    /// Reads a sandbox's status. A pod has one address per IP family, first that of the node's primary one, whatever
+    /// a CNI provider has given it.
+    static func sandbox(_ status: CRI.PodSandboxStatus, nodeIPs: [String]) -> ObservedSandbox {
+        let ips = ([status.network.ip] + status.network.additionalIps.map(\.ip)).compactMap { IPAddress($0) }
+        let primary = nodeIPs.first.flatMap { IPAddress($0) }?.family ?? .ipv4
         return ObservedSandbox(
             id: status.id,
             attempt: status.metadata.attempt,
             isReady: status.state == .sandboxReady,
             createdAt: Instant(nanosecondsSinceEpoch: status.createdAt),
-            ips: ips.filter { !$0.isEmpty }
+            ips: [primary, primary.other].compactMap { family in ips.first { $0.family == family }?.description }
         )
     }
 

@@ -52,7 +52,7 @@ struct PodOperation: Sendable {
 
     /// Asks until the runtime answers: without its answer nothing can be decided.
     private func observe() async -> PodInput? {
-        let observer = CRIObserver(cri: self.cri)
+        let observer = CRIObserver(cri: self.cri, nodeIPs: self.context.node.ips)
         while !Task.isCancelled {
             do throws(CRIError) {
                 let known = self.snapshot.observation
@@ -91,7 +91,8 @@ struct PodOperation: Sendable {
             let handler = try await self.runtimeHandler()
             if self.pod.spec.hostUsers == false { try await self.checkUsers(of: handler) }
             let id = try await self.cri.runPodSandbox(config, handler: handler)
-            return .success(CRIObserver.sandbox(try await self.cri.podSandboxStatus(id)))
+            let status = try await self.cri.podSandboxStatus(id)
+            return .success(CRIObserver.sandbox(status, nodeIPs: self.context.node.ips))
         } catch {
             return .failure(OperationError("\(error)"))
         }

@@ -18,7 +18,7 @@ struct APIServerCommand: AsyncParsableCommand {
     @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
     @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
     @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
-    @Option(help: "Listen address.") var bindAddress = "0.0.0.0"
+    @Option(help: "Listen address; by default all of the IP families of services.") var bindAddress: String?
     @Option(help: "HTTPS listen port.") var securePort = 6443
     @Option(help: "Serving certificate (PEM).") var tlsCertFile: String?
     @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
@@ -50,7 +50,8 @@ struct APIServerCommand: AsyncParsableCommand {
             )
         )
         configuration.files.clientAuthority = self.clientCaFile
-        configuration.addresses = [.tcp(host: self.bindAddress, port: self.securePort)]
+        let any = self.services.serviceClusterIpRange.contains(":") ? "::" : "0.0.0.0"
+        configuration.addresses = [.tcp(host: self.bindAddress ?? any, port: self.securePort)]
         configuration.advertiseAddress = self.advertiseAddress
         configuration.encryptionProviderConfig = self.encryptionProviderConfig
         try await self.tokens.apply(to: &configuration)

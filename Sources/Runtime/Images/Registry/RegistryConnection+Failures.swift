@@ -12,7 +12,7 @@ extension RegistryConnection {
     /// No answer came, or it broke off. What is not the connection's fault is answered as it is.
     func failure(at url: RegistryURL, _ error: any Error) -> any Error {
         guard let transport = error as? TransportError else { return error }
-        let place = "\(url.host):\(url.port)"
+        let place = url.endpoint.description
         let settings = self.host.settings ?? "certs.d/\(self.reference.registry)/hosts.toml"
         switch transport.handshakeProblem {
         case .plainText?:

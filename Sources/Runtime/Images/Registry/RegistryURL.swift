@@ -61,5 +61,5 @@ struct RegistryURL: Hashable, Sendable {
     /// The machine to connect to.
     var endpoint: HTTPEndpoint { .tcp(host: self.host, port: self.port) }
     /// The machine, without the path.
-    var origin: String { "\(self.isSecure ? "https" : "http")://\(self.host):\(self.port)" }
+    var origin: String { "\(self.isSecure ? "https" : "http")://\(self.endpoint)" }
 }
