@@ -113,7 +113,7 @@ struct AddressFamilyTests {
         eventually fetch one [$(field pod/two .status.podIP)]:8080
         k logs two | grep -qF "[$(field pod/one .status.podIP)]" && echo "not masqueraded"
         echo "== services"
-        eventually fetch one two.default; eventually fetch two one; eventually fetch two two
+        eventually fetch one two.default; eventually fetch two one; eventually fetch two two.default
         echo "== ports"
         for host in b c; do eventually get [fd00:172:30::$host]:$(field service/two '.spec.ports[0].nodePort'); done
         eventually get [fd00:172:30::c]:8081
