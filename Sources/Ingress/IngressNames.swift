@@ -2,4 +2,6 @@
 package enum IngressNames {
     /// The `controller` of an IngressClass, and the `controllerName` of a GatewayClass, that are ours.
     package static let controller = "martlet.io/ingress"
+    /// The annotation of the default IngressClass.
+    package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
 }

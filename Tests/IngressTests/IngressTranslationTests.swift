@@ -1,3 +1,107 @@
+import Identity
+import KubernetesAPI
 import Testing
+import Wire
 
-@Suite struct IngressTranslationTests {}
+@testable import Ingress
+
+/// The problems that Ingresses are told of. Their routing is tried with HAProxy, in `RoutingTests`.
+struct IngressTranslationTests {
+    private let root = "rules: [\(Scene.rule("web.test", Scene.path("/", to: "a")))]"
+
+    @Test func ingressesOfOtherClassesOpenNoPort() throws {
+        var scene = try Scene()
+        try scene.ingress("foreign", "ingressClassName: nginx, \(self.root)")
+        #expect(scene.translate().table == RoutingTable() && scene.translate().problems.isEmpty)
+        try scene.add(
+            NetworkingV1.IngressClass.self,
+            "{metadata: {name: nginx}, spec: {controller: martlet.io/ingress}}"
+        )
+        #expect(scene.translate().table.ports.map(\.number) == [80])
+    }
+
+    @Test func onlyKeysThatAreServedArePublished() throws {
+        var scene = try Scene()
+        let (good, other) = (try Scene.keyPair("good"), try Scene.keyPair("other"))
+        scene.secret("good", good)
+        scene.secret("late", other)
+        scene.secret("unused", other)
+        scene.secret(
+            "broken",
+            KeyPair(certificatePEM: String(good.certificatePEM.prefix(200)), privateKeyPEM: good.privateKeyPEM)
+        )
+        scene.secret("mixed", KeyPair(certificatePEM: good.certificatePEM, privateKeyPEM: other.privateKeyPEM))
+        let entries = ["missing", "broken", "mixed", "good"].map { "{hosts: [\($0).test], secretName: \($0)}" }
+        try scene.ingress("web", "tls: [\(entries.joined(separator: ", "))], \(self.root)")
+        try scene.ingress("late", "tls: [{hosts: [good.test], secretName: late}]")
+        let outcome = scene.translate()
+        #expect(outcome.problems["web"] == (0...2).map { "InvalidCertificateRef spec.tls[\($0)].secretName" })
+        #expect(outcome.problems["late"] == ["HostConflict spec.tls[0].hosts"])
+        #expect(Array(outcome.table.keyPairs.keys) == ["default/good"])
+        #expect(outcome.table.ports.map(\.rules.count) == [1, 1])
+    }
+
+    @Test func eachWrongFieldIsNamed() throws {
+        var scene = try Scene()
+        try scene.ingress("web", self.root)
+        let rule = Scene.rule(
+            "web.test",
+            Scene.path("/", to: "b"),
+            Scene.path("/v[0-9]+/.*", "ImplementationSpecific", to: "b"),
+            Scene.path("/gone", to: "gone"),
+            Scene.path("/fine", to: "b")
+        )
+        try scene.ingress(
+            "second",
+            in: "other",
+            nginx: ["server-snippet": "x", "proxy-read-timeout": "soon"],
+            "rules: [\(rule)]"
+        )
+        try scene.ingress("thief", in: "other", nginx: ["canary": "true", "canary-weight": "100"], self.root)
+        let outcome = scene.translate()
+        #expect(outcome.problems["web"] == [])
+        #expect(
+            outcome.problems["second"] == [
+                "UnsupportedValue metadata.annotations[nginx.ingress.kubernetes.io/proxy-read-timeout]",
+                "UnsupportedValue metadata.annotations[nginx.ingress.kubernetes.io/server-snippet]",
+                "HostConflict spec.rules[0].http.paths[0]", "UnsupportedValue spec.rules[0].http.paths[1].path",
+                "BackendNotFound spec.rules[0].http.paths[2].backend.service",
+            ]
+        )
+        #expect(outcome.problems["thief"] == ["HostConflict spec.rules[0].http.paths[0]"])
+        #expect(outcome.table.ports.flatMap(\.rules).map(\.path.text) == ["", "/gone", "/fine"])
+    }
+
+    @Test func anIngressCannotUseUpTheTable() throws {
+        var scene = try Scene()
+        let rules = (0..<TableBuilder.rulesPerObjectMax).map { "{host: h\($0).test}" }
+        try scene.ingress("huge", "rules: [\(rules.joined(separator: ", "))]")
+        try scene.ingress("web", self.root)
+        #expect(scene.translate().problems == ["huge": ["UnsupportedValue spec.rules"], "web": []])
+    }
+
+    @Test func aLargeTableIsPublishedInParts() async throws {
+        var table = RoutingTable(keyPairs: ["default/large": String(repeating: "x", count: 1_100_000)])
+        table.edit(port: 443, isTLS: true) { _ in }
+        let secrets = try PublishedTable.secrets(for: table)
+        #expect(secrets.map(\.metadata.name) == ["martlet-ingress", "martlet-ingress-1"])
+        #expect(try await PublishedTable.read(head: secrets[0]) { _ in secrets[1] } == table)
+        var newer = secrets[1]
+        newer.data["table"]?[0] = UInt8(ascii: "y")
+        await #expect(throws: IngressError.self) { try await PublishedTable.read(head: secrets[0]) { _ in newer } }
+    }
+
+    @Test func terminatingEndpointsServeOnlyWhileNoneIsReady() throws {
+        func endpoints(_ list: String) throws -> [String] {
+            let yaml = "{ports: [{name: admin, port: 1}, {name: web, port: 8080}], endpoints: [\(list)]}"
+            let slice = try DiscoveryV1.EndpointSlice(json: YAMLReader.value(Array(yaml.utf8)).encoded)
+            return ServerAddress.endpoints(of: "web", in: [slice]).map { "\($0.address) \($0.port)" }
+        }
+        let others = """
+            {addresses: ["fd00::2"], conditions: {ready: false, serving: true, terminating: true}},
+            {addresses: ["fd00::3"], conditions: {ready: false, serving: false}}
+            """
+        #expect(try endpoints(others) == ["fd00::2 8080"])
+        #expect(try endpoints(others + ", {addresses: ['fd00::4']}") == ["fd00::4 8080"])
+    }
+}

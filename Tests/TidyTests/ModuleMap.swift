@@ -14,6 +14,7 @@ enum ModuleMap {
         ["Store", "KubernetesClient"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
+            "Ingress",
             "CloudProvider",
         ],
         ["Bootstrap", "CommandLineTool"],

@@ -1,6 +1,7 @@
 internal import Controllers
 internal import Core
 internal import Identity
+internal import Ingress
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -16,6 +17,7 @@ extension Cluster {
             ("upkeep", self.keepRestored),
         ]
         if self.options.endpoint != nil { components.append(("membership", self.keepMembership)) }
+        if self.options.hasIngress { components.append(("ingress-controller", self.runIngressController)) }
         if let schedule = self.options.backupSchedule {
             let (options, logger) = (self.options, self.logger.of("backup"))
             components.append(("backup", { try await schedule.run(of: options, clock: self.clock, logger: logger) }))
@@ -92,6 +94,13 @@ extension Cluster {
         if self.options.hasLocalVolumes { configuration.additionalControllers += LocalVolumeControllers.all }
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(logger, ControllerManager(configuration).run)
+    }
+
+    private func runIngressController() async throws {
+        let (ports, logger) = (self.options.ingressPorts, self.logger.of("ingress-controller"))
+        var controller = IngressController(ports: ports, client: self.ownClient, clock: self.clock, logger: logger)
+        controller.leaderElectionIdentity = self.candidate
+        try await Self.campaign(logger) { try await controller.run(seed: .random(in: 0...UInt64.max)) }
     }
 
     private func runScheduler() async throws {

@@ -30,6 +30,9 @@ extension Cluster {
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
         }
+        if self.options.hasIngress {
+            await Self.attempt(self.logger) { try await IngressObjects.keep(self.ownClient, caches: caches?.ingress) }
+        }
         guard self.options.hasLocalVolumes else { return }
         await Self.attempt(self.logger) { try await StorageObjects.keep(self.ownClient, caches: caches?.storage) }
     }

@@ -41,6 +41,9 @@ extension ClusterOptions {
         }
         if self.hasCloudProvider { flags["--cloud-provider"] = "external" }
         if !self.hasLocalVolumes { flags["--local-volumes"] = "false" }
+        if !self.hasIngress { flags["--ingress"] = "false" }
+        if self.ingressHTTPPort != 80 { flags["--ingress-http-port"] = "\(self.ingressHTTPPort)" }
+        if self.ingressHTTPSPort != 443 { flags["--ingress-https-port"] = "\(self.ingressHTTPSPort)" }
         if self.installsSnapshotDefinitions { flags["--volume-snapshots"] = "true" }
         if self.hasAdminNetworkPolicy { flags["--admin-network-policy"] = "true" }
         if self.isWorker { flags["--worker"] = "true" }
@@ -56,6 +59,7 @@ extension ClusterOptions {
     static let clusterWideFlags: Set = [
         "--pod-cidr", "--service-cidr", "--cluster-domain", "--network-backend", "--feature-gates", "--skip-phases",
         "--local-volumes", "--volume-snapshots", "--admin-network-policy",
+        "--ingress", "--ingress-http-port", "--ingress-https-port",
     ]
 
     /// The flags that all control planes have in common, beside `clusterWideFlags`.

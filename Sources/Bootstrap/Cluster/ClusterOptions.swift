@@ -53,6 +53,12 @@ package struct ClusterOptions: Hashable, Sendable {
     package var schedulerConfigPath = ""
     /// True if claims get volumes on demand, as directories on their nodes.
     var hasLocalVolumes = true
+    /// True if Ingresses and Gateways are served.
+    var hasIngress = true
+    /// The nodes' port for Ingresses without TLS.
+    var ingressHTTPPort = 80
+    /// The nodes' port for Ingresses with TLS.
+    var ingressHTTPSPort = 443
     /// True if the definitions of VolumeSnapshots are made at the start.
     var installsSnapshotDefinitions = false
     /// True if the definitions of AdminNetworkPolicies are made at the start, and nodes enforce them.

@@ -13,9 +13,11 @@ struct DefaultObjects: Sendable {
         let service: Informer<CoreV1.Service>
         let slice: Informer<DiscoveryV1.EndpointSlice>
         let storage: StorageObjects.Caches
+        let ingress: IngressObjects.Caches
 
         init(_ informers: SharedInformers) throws {
             self.bindings = try informers.informer()
+            self.ingress = try IngressObjects.Caches(informers)
             self.storage = try StorageObjects.Caches(informers)
             self.policyRole = try informers.informer(fieldSelector: "metadata.name=\(DefaultObjects.policyRoleName)")
             self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")

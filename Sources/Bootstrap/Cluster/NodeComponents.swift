@@ -2,6 +2,7 @@ internal import Core
 internal import DNS
 internal import DNSMessages
 internal import Identity
+internal import Ingress
 internal import Kubelet
 internal import KubernetesClient
 internal import Linux
@@ -45,6 +46,7 @@ struct NodeComponents: Sendable {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
         readiness.awaitsNetwork = self.options.hasExternalNetwork
         let last = try await readiness.formerReport()
+        if !self.options.hasIngress { try await self.options.haproxy.stop() }
         try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
             for (name, run) in self.all {
                 group.addTask { try await self.supervisor.run(name, logger: self.logger.of(name), run) }
@@ -73,6 +75,7 @@ struct NodeComponents: Sendable {
         if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
         if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
         if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
+        if self.options.hasIngress, !self.options.isInKubeadmCluster { all.append(("ingress-proxy", self.runIngress)) }
         // A control plane of kubeadm's has no provisioner for it.
         if self.options.hasLocalVolumes, !self.options.isInKubeadmCluster {
             all.append(("local-volumes", self.runVolumeDriver))
@@ -180,6 +183,16 @@ struct NodeComponents: Sendable {
         configuration.podProcessesMax = self.options.podProcessesMax
         configuration.features = self.options.features
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
+    }
+
+    private func runIngress() async throws {
+        try await IngressProxy(
+            nodeName: self.options.nodeName,
+            process: self.options.haproxy,
+            client: try self.client(.proxy),
+            clock: self.clock,
+            logger: self.logger.of("ingress-proxy")
+        ).run(seed: .random(in: 0...UInt64.max))
     }
 
     private func runVolumeDriver() async throws {

@@ -87,6 +87,7 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "Preflight checks to ignore, separated by commas, or `all`.")
     var ignorePreflightErrors = ""
 
+    @OptionGroup var ingress: IngressFlags
     @OptionGroup var cloud: CloudProviderFlag
     @OptionGroup var features: FeatureGateFlags
 
@@ -122,6 +123,7 @@ struct ClusterFlags: ParsableArguments {
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }
+        try self.ingress.apply(to: &options)
         options.hasLocalVolumes = self.localVolumes
         options.installsSnapshotDefinitions = self.volumeSnapshots
         options.hasAdminNetworkPolicy = self.adminNetworkPolicy

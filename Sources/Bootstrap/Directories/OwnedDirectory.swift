@@ -111,7 +111,7 @@ extension OwnedDirectory {
             mode: 0o711,
             summary: "the runtime state of its pods and its process",
             names: [
-                "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image",
+                "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes",
             ],
             signs: ["martlet.pid", "runtime.lock"],

@@ -1,5 +1,6 @@
 internal import Core
 internal import Glibc
+internal import Ingress
 internal import Linux
 internal import Logging
 internal import Proxy
@@ -66,6 +67,8 @@ struct ClusterTeardown {
         try await self.console.step("links") { try await self.removeLinks() }
         try await self.console.step("mounts") { try self.unmountPods() }
         try await self.console.step("control groups") {
+            try await self.options.haproxy.kill()
+            try await ControlGroups.remove(self.options.ingressCgroupName)
             try await ControlGroups.remove(self.options.cgroupName)
             try await ControlGroups.remove(self.options.systemCgroupName)
         }

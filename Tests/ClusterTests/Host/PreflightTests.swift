@@ -88,6 +88,7 @@ struct PreflightTests {
         options.serverFlags = try AdmissionFlags.parse([]).given.merging(AuditFlags.parse([]).given) { own, _ in own }
         options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
         (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
+        (options.hasIngress, options.ingressHTTPPort, options.ingressHTTPSPort) = (false, 8080, 8443)
         options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
         options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
         options.hasAdminNetworkPolicy = true

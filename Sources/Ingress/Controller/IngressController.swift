@@ -1,0 +1,114 @@
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Wire
+
+/// The ingress controller's part on a control plane. While the cluster has no Ingress and no CRD of the Gateway API it
+/// only watches for them; then it stands for election, and the leader runs `RoutingReconciler`.
+package struct IngressController: Sendable {
+    /// The reasons to do more than watch.
+    private struct Demand: Equatable {
+        var isNeeded: Bool
+        var gatewayResources: [GatewayKind: GroupVersionResource]
+    }
+
+    private let ports: IngressPorts
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+    /// The name in the leader election; nil where there can be no other candidate.
+    package var leaderElectionIdentity: String?
+
+    /// A controller that does not run yet.
+    package init(ports: IngressPorts, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        (self.ports, self.client, self.clock, self.logger) = (ports, client, clock, logger)
+    }
+
+    /// Runs until cancelled.
+    /// - Throws: `LeaderElector.LeadershipLost`.
+    package func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let bell = Doorbell()
+        let head = try informers.tableHead()
+        head.onChange { _, _ in bell.ring() }
+        informers.watch(NetworkingV1.Ingress.self, ringing: bell) { _, _ in }
+        informers.watch(APIExtensionsV1.CustomResourceDefinition.self, ringing: bell) { definition, kept in
+            guard definition.spec.group == GatewayKind.group, definition.isTrue("Established") else { return }
+            kept.spec.versions = definition.spec.versions.filter(\.served).map { version in
+                APIExtensionsV1.CustomResourceDefinitionVersion { $0.name = version.name }
+            }
+        }
+        let demand: @Sendable () -> Demand = {
+            let world = informers.withWorld { copy $0 }
+            let isPublished = head.get(PublishedTable.head)?.data.isEmpty == false
+            let hasRoutes = isPublished || world[NetworkingV1.Ingress.resource].count > 0
+            let resources = Self.gatewayResources(in: world)
+            return Demand(isNeeded: hasRoutes || !resources.isEmpty, gatewayResources: resources)
+        }
+        try await informers.run(bell: bell, phase: demand) { demand in
+            guard demand.isNeeded else { return }
+            try await self.lead {
+                var reconciler = RoutingReconciler(
+                    ports: self.ports,
+                    gateways: GatewayCache(resources: demand.gatewayResources),
+                    client: self.client,
+                    clock: self.clock,
+                    logger: self.logger
+                )
+                try await reconciler.run(seed: seed)
+            }
+        }
+    }
+
+    private static func gatewayResources(in world: World) -> [GatewayKind: GroupVersionResource] {
+        var resources: [GatewayKind: GroupVersionResource] = [:]
+        for kind in GatewayKind.allCases {
+            let key = ObjectKey(name: "\(kind.plural).\(GatewayKind.group)")
+            let served = world.get(APIExtensionsV1.CustomResourceDefinition.self, key)?.spec.versions.map(\.name) ?? []
+            resources[kind] = ["v1", "v1beta1", "v1alpha3", "v1alpha2"].first(where: served.contains).map {
+                GroupVersionResource(group: GatewayKind.group, version: $0, resource: kind.plural)
+            }
+        }
+        return resources
+    }
+
+    private func lead(_ body: @escaping @Sendable () async throws -> Void) async throws {
+        guard let identity = self.leaderElectionIdentity else { return try await body() }
+        try await LeaderElector(
+            client: self.client,
+            name: "martlet-ingress",
+            identity: identity,
+            clock: self.clock,
+            logger: self.logger
+        )
+        .run(body)
+    }
+}
+
+extension SharedInformers {
+    /// Watches a resource, of whose objects only the names and what `keep` copies are cached. The bell rings when one
+    /// comes or goes, or that part changes.
+    func watch<T: TypedMessage>(
+        _ type: T.Type,
+        ringing bell: Doorbell,
+        keep: @escaping @Sendable (_ whole: T, _ kept: inout T) -> Void
+    ) {
+        let scope = InformerScope(T.resource)
+        self.transform(scope) { message in
+            let whole = T(underlying: message)
+            var kept = T()
+            kept.objectMeta = MetaV1.ObjectMeta {
+                ($0.namespace, $0.name) = (whole.objectMeta.namespace, whole.objectMeta.name)
+                ($0.uid, $0.resourceVersion) = (whole.objectMeta.uid, whole.objectMeta.resourceVersion)
+            }
+            keep(whole, &kept)
+            return kept.underlying
+        }
+        self.onChange(scope) { change in
+            var old = change.old.map(T.init(underlying:))
+            old?.objectMeta.resourceVersion = change.metadata.resourceVersion
+            if change.new == nil || old?.underlying != change.new { bell.ring() }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Wire
+
+/// The one writer of the routing table, and of the statuses and events of Ingresses and Gateways. Each pass translates
+/// all of them, and writes what differs.
+struct RoutingReconciler {
+    /// Changes that come within this time are one pass, and so one reload.
+    private static let gatheringTime = Duration.milliseconds(100)
+    private static let retryInterval = Duration.seconds(2)
+    /// Events expire after an hour, and are all that tells of an Ingress's problems.
+    private static let reminderInterval = Duration.seconds(1800)
+    private static let eventsPerIngressMax = 10
+
+    private let ports: IngressPorts
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+    private let events: EventRecorder
+    private var gateways: GatewayCache
+    private var checks = KeyPairChecks()
+    /// By their UIDs, the Ingresses that are ours, with the problems that were last recorded.
+    private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
+    private var hasFailed = false
+
+    init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
+        self.events = EventRecorder(client: client, component: "ingress-controller", clock: clock, logger: logger)
+    }
+
+    /// Runs until cancelled.
+    mutating func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let bell = Doorbell()
+        self.watch(informers, ringing: bell)
+        try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
+            group.addTask { await events.run() }
+            try await informers.run(repeating: {
+                self.hasFailed = false
+                await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
+                await bell.wait(atMost: self.hasFailed ? Self.retryInterval : Self.reminderInterval, on: self.clock)
+                try await self.clock.sleep(for: Self.gatheringTime)
+            })
+        }
+    }
+
+    private func watch(_ informers: SharedInformers, ringing bell: Doorbell) {
+        for resource in [NetworkingV1.Ingress.resource, NetworkingV1.IngressClass.resource]
+            + self.gateways.resources.values
+        {
+            informers.onChange(InformerScope(resource)) { _ in bell.ring() }
+        }
+        informers.watch(CoreV1.Namespace.self, ringing: bell) { $1.metadata.labels = $0.metadata.labels }
+        informers.watch(CoreV1.Service.self, ringing: bell) {
+            ($1.spec.type, $1.spec.ports) = ($0.spec.type, $0.spec.ports)
+        }
+        informers.watch(CoreV1.Secret.self, ringing: bell) { secret, kept in
+            let isPart =
+                secret.metadata.namespace == PublishedTable.namespace
+                && PublishedTable.names.contains(secret.metadata.name)
+            kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
+        }
+        informers.watch(CoreV1.Node.self, ringing: bell) { node, kept in
+            kept.status.addresses = node.status.addresses
+            kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
+                CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
+            }
+        }
+    }
+
+    /// One write that fails keeps no other from being made.
+    private mutating func attempt(_ body: (inout Self) async throws -> Void) async {
+        do {
+            try await body(&self)
+        } catch {
+            self.hasFailed = true
+            let status = error as? StatusError
+            let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
+            self.logger.log(
+                level: isRace ? .debug : .warning,
+                "failed to reconcile",
+                metadata: [LogKey.error: "\(error)"]
+            )
+        }
+    }
+
+    private mutating func pass(_ world: World) async throws {
+        let documents = try await self.gateways.read(world, client: self.client)
+        var builder = TableBuilder(world: world, ports: self.ports, checks: self.checks)
+        // Gateways first: they are the operators', and win over an Ingress with the same host and path.
+        let statuses = GatewayTranslation(documents, now: self.clock.now(), into: &builder).statuses
+        let problems = IngressTranslation(into: &builder).problems
+        self.checks = builder.checks
+        try await self.publish(builder.table, in: world)
+        for (document, status) in statuses {
+            await self.attempt { try await $0.gateways.write(status: status, of: document, client: $0.client) }
+        }
+        let ingresses = world.list(NetworkingV1.Ingress.self)
+        let uids = Set(ingresses.map(\.metadata.uid))
+        self.reported = self.reported.filter { uids.contains($0.key) }
+        let addresses = builder.addresses
+        for ingress in ingresses {
+            await self.attempt {
+                try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
+            }
+        }
+    }
+
+    private func publish(_ table: RoutingTable, in world: World) async throws {
+        let secrets = try PublishedTable.secrets(for: table)
+        for var secret in secrets.reversed() {
+            if let old = world.get(CoreV1.Secret.self, ObjectKey(secret.metadata)) {
+                guard old.data != secret.data else { continue }
+                secret.metadata.resourceVersion = old.metadata.resourceVersion
+                try await self.client.update(secret)
+            } else {
+                try await self.client.create(secret)
+            }
+        }
+        for name in PublishedTable.names.dropFirst(secrets.count)
+        where world.get(CoreV1.Secret.self, ObjectKey(namespace: PublishedTable.namespace, name: name)) != nil {
+            try await self.client.delete(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: name)
+        }
+    }
+
+    /// - Parameter problems: nil for an Ingress of another class.
+    private mutating func report(_ problems: [FieldProblem]?, of ingress: NetworkingV1.Ingress, addresses: [String])
+        async throws
+    {
+        let (uid, now) = (ingress.metadata.uid, self.clock.steady())
+        let last = self.reported[uid]
+        var updated = ingress
+        guard let problems else {
+            // It has left our class. Another controller's addresses are not ours to remove.
+            if last != nil, ingress.status.loadBalancer.ingress.map(\.ip) == addresses {
+                updated.status.loadBalancer.ingress = []
+                try await self.client.updateStatus(updated)
+            }
+            return self.reported[uid] = nil
+        }
+        if last.map({ $0.problems != problems || now - $0.time >= Self.reminderInterval }) ?? true {
+            for problem in problems.prefix(Self.eventsPerIngressMax) {
+                self.events.record(ingress, .warning, reason: problem.reason, message: problem.message)
+            }
+            self.reported[uid] = (problems, now)
+        }
+        guard ingress.status.loadBalancer.ingress.map(\.ip) != addresses else { return }
+        updated.status.loadBalancer.ingress = addresses.map { address in
+            NetworkingV1.IngressLoadBalancerIngress { $0.ip = address }
+        }
+        try await self.client.updateStatus(updated)
+    }
+}

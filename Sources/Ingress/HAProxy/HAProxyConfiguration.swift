@@ -1,0 +1,184 @@
+internal import Identity
+
+/// The rendering of a routing table for HAProxy 2.6. All but the servers is fixed: they change without a reload.
+struct HAProxyConfiguration: Sendable {
+    /// The node's part in it.
+    struct Host: Hashable, Sendable {
+        /// The directory of the files.
+        var directory: String
+        var hasIPv6: Bool
+    }
+
+    /// The empty directory to which the workers are confined.
+    static let jail = "empty"
+
+    /// Maps, certificates and scripts, by their names beside the configuration file.
+    private(set) var files: [String: String] = [:]
+    private(set) var backends: [BackendSection] = []
+    /// Identifies all but the servers; a running HAProxy tells it as its `description`.
+    private(set) var digest = ""
+    private let host: Host
+    private var frontends: [String] = []
+    private var backendNames: [RoutingAction: String] = [:]
+
+    init(_ table: RoutingTable, host: Host) {
+        self.host = host
+        for port in table.ports { self.add(port, keyPairs: table.keyPairs) }
+        if self.files["mirror.lua"] != nil {
+            self.add(
+                "frontend mirror",
+                [
+                    "bind \(self.innerAddress("mirror"))",
+                    "http-request set-var(txn.route) req.fhdr(\(MirrorScript.header))",
+                    "http-request del-header \(MirrorScript.header)", "use_backend %[var(txn.route)]",
+                ]
+            )
+        }
+        let files = self.files.sorted { $0.key < $1.key }.map { $0.key + "\n" + $0.value }
+        let services = self.backends.map { $0.service?.port ?? "" }
+        self.digest = HashName.sha256(([self.text { _ in [] }] + files + services).joined(separator: "\n"))
+    }
+
+    /// False if it has no frontend, without which HAProxy does not start.
+    var listens: Bool { !self.frontends.isEmpty }
+
+    /// The name of the file of a key pair.
+    static func file(ofKeyPair name: String) -> String { HashName.sha256(name).prefix(32) + ".pem" }
+
+    /// The configuration file.
+    func text(endpoints: (ServiceBackend) -> [ServerAddress]) -> String {
+        let backends = self.backends.map { backend in
+            let servers = backend.service.map { ServerSlots.lines(for: endpoints($0)) } ?? []
+            return Self.section("backend \(backend.name)", backend.lines + servers)
+        }
+        return ([self.global, Self.defaults] + self.frontends + backends).joined(separator: "\n")
+    }
+
+    private var global: String {
+        let directory = HAProxyText.literal(self.host.directory).replacing("%%", with: "%")
+        let lines = [
+            "description table\(self.digest)", "default-path config", "chroot \(directory)/\(Self.jail)",
+            "user haproxy", "group haproxy",
+            // With SO_REUSEPORT a Gateway could take a share of another program's connections.
+            "noreuseport", "fd-hard-limit 100000",
+            // Former workers finish their connections, within limits.
+            "hard-stop-after 1h", "mworker-max-reloads 50",
+            "ssl-load-extra-files none", "ssl-default-bind-options ssl-min-ver TLSv1.2",
+        ]
+        // Threads load it when the default path holds no longer.
+        let script = self.files["mirror.lua"] == nil ? [] : ["lua-load-per-thread \(directory)/mirror.lua"]
+        return Self.section("global", lines + script)
+    }
+
+    private static let defaults = Self.section(
+        "defaults",
+        [
+            "mode http", "balance roundrobin", "retries 3", "option redispatch 1",
+            // At a reload a client could be sending on a connection that looks idle.
+            "option idle-close-on-response",
+            "timeout connect 2s", "timeout http-request 30s", "timeout http-keep-alive 30s", "timeout client 10m",
+            "timeout server 60s", "timeout tunnel 1h",
+        ]
+    )
+
+    private static func section(_ head: String, _ lines: [String]) -> String {
+        head + "\n" + lines.map { "    \($0)\n" }.joined()
+    }
+
+    private mutating func add(_ head: String, _ lines: [String]) { self.frontends.append(Self.section(head, lines)) }
+
+    /// An abstract socket, for a file cannot be reached from the jail.
+    private func innerAddress(_ name: String) -> String {
+        "abns@martlet-\(HashName.sha256(self.host.directory).prefix(8))-\(name)"
+    }
+
+    private mutating func add(_ port: RoutingTable.Port, keyPairs: [String: String]) {
+        var addresses = ["0.0.0.0:\(port.number)"] + (self.host.hasIPv6 ? [":::\(port.number) v6only"] : [])
+        let certificates = port.certificates.filter { keyPairs[$0.keyPair] != nil }
+        if !port.passthrough.isEmpty {
+            self.addPassthrough(port, terminating: certificates.map(\.host), at: addresses)
+            addresses = [self.innerAddress("\(port.number)") + " accept-proxy"]
+        }
+        guard !port.isTLS || !certificates.isEmpty else { return }
+        let options = port.isTLS ? self.tlsOptions(certificates, port: port.number, keyPairs: keyPairs) : ""
+        let request = [
+            "set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower", "set-var(txn.path) path",
+            // Nobody before us is trusted to name the client.
+            "set-header x-forwarded-for %[src]", "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
+            "del-header x-forwarded-host", "del-header forwarded",
+        ]
+        let matcher = RuleMatcher(directive: "http-request", name: "http-\(port.number)")
+        self.add(
+            "frontend \(matcher.name)",
+            addresses.map { "bind \($0)\(options)" } + request.map { "http-request \($0)" }
+                + self.lines(of: matcher, for: port.rules)
+                + ["default_backend \(self.backend(for: RoutingAction(target: .status(404))))"]
+        )
+    }
+
+    /// Stands for the port's own TLS frontend among the rules for passthrough.
+    private static let termination = RoutingAction(target: .status(0))
+
+    private mutating func addPassthrough(_ port: RoutingTable.Port, terminating: [HostPattern], at addresses: [String])
+    {
+        let matcher = RuleMatcher(directive: "tcp-request content", name: "tls-\(port.number)")
+        self.backendNames[Self.termination] = "terminate-\(port.number)"
+        let own = terminating.map { RoutingRule(host: $0, choices: [.init(action: Self.termination)]) }
+        let inspection = [
+            "mode tcp", "timeout client 1h", "tcp-request inspect-delay 10s",
+            "tcp-request content reject unless { req.ssl_hello_type 1 }",
+            "tcp-request content set-var(txn.host) str()", "tcp-request content set-var(txn.host) req.ssl_sni,lower",
+        ]
+        self.add(
+            "frontend \(matcher.name)",
+            addresses.map { "bind \($0)" } + inspection + self.lines(of: matcher, for: port.passthrough + own)
+        )
+        let server = "server inner \(self.innerAddress("\(port.number)")) send-proxy-v2"
+        self.add("backend terminate-\(port.number)", ["mode tcp", server])
+    }
+
+    private mutating func lines(of matcher: RuleMatcher, for rules: [RoutingRule]) -> [String] {
+        var matcher = matcher
+        matcher.add(rules) { self.backend(for: $0) }
+        self.files.merge(matcher.maps) { old, _ in old }
+        return matcher.lines + ["use_backend %[var(txn.route)]"]
+    }
+
+    private mutating func tlsOptions(
+        _ certificates: [RoutingTable.Certificate],
+        port: Int,
+        keyPairs: [String: String]
+    ) -> String {
+        var (named, unnamed, hosts) = ([String](), [String](), Set<String>())
+        for certificate in certificates {
+            let file = Self.file(ofKeyPair: certificate.keyPair)
+            self.files[file] = keyPairs[certificate.keyPair]
+            let domain = HAProxyText.name(certificate.host.domain)
+            switch certificate.host {
+            case .any: unnamed.append(file)
+            case .exact: if hosts.insert(domain).inserted { named.append("\(file) \(domain)") }
+            case .child, .descendant: if hosts.insert("*." + domain).inserted { named.append("\(file) *.\(domain)") }
+            }
+        }
+        // The first line is the default; one without a filter serves the names in its certificate.
+        let lines = unnamed.prefix(1).map { "\($0) !*" } + named + unnamed
+        self.files["\(port).list"] = lines.map { $0 + "\n" }.joined()
+        return " ssl crt-list \(port).list alpn h2,http/1.1" + (unnamed.isEmpty ? " strict-sni" : "")
+    }
+
+    /// Equal actions share a backend, and so its connections.
+    private mutating func backend(for action: RoutingAction) -> String {
+        if let name = self.backendNames[action] { return name }
+        var name = "b\(self.backendNames.count)"
+        if case .service(let service) = action.target {
+            name += HAProxyText.name("_\(service.namespace)_\(service.name)")
+        }
+        self.backendNames[action] = name
+        let section = BackendSection(name: name, action: action) { mirrored in
+            self.files["mirror.lua"] = MirrorScript.text
+            return "\(self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
+        }
+        self.backends.append(section)
+        return name
+    }
+}

@@ -1,0 +1,119 @@
+internal import Core
+internal import Linux
+
+/// Brings HAProxy to a routing table and its endpoints, from whatever state it is in.
+struct HAProxyDriver {
+    /// The time that HAProxy gets to take a configuration, and the interval at which it is asked meanwhile.
+    private static let reloadTime = Duration.seconds(60)
+    private static let pollInterval = Duration.milliseconds(20)
+
+    private let process: HAProxyProcess
+    private let clock: any WallClock
+    private var rendered: (table: RoutingTable, configuration: HAProxyConfiguration)?
+    /// The ports of the running configuration.
+    private var heldPorts: Set<Int> = []
+    /// Key pairs that OpenSSL refuses though the controller could read them.
+    private var refusedPEMs: Set<String> = []
+    /// The parts of the table that this node leaves out, each with its reason.
+    private(set) var omissions: [String] = []
+
+    init(process: HAProxyProcess, clock: any WallClock) { (self.process, self.clock) = (process, clock) }
+
+    /// Changes servers by the run-time API, and reloads only for anything else.
+    mutating func apply(_ table: RoutingTable, endpoints: (ServiceBackend) -> [ServerAddress]) async throws {
+        let running = try await self.runningDigest()
+        if running == nil { self.heldPorts = [] }
+        var configuration = self.render(table)
+        if running == configuration.digest, try await self.updateServers(of: configuration, endpoints: endpoints) {
+            return
+        }
+        while configuration.listens,
+            let complaint = try await self.process.install(
+                configuration.text(endpoints: endpoints),
+                files: configuration.files
+            )
+        {
+            let named = table.keyPairs.filter { complaint.contains(HAProxyConfiguration.file(ofKeyPair: $0.key)) }
+            guard !self.refusedPEMs.isSuperset(of: named.values) else {
+                throw IngressError("haproxy refuses its configuration: \(complaint)")
+            }
+            self.refusedPEMs.formUnion(named.values)
+            configuration = self.render(table)
+        }
+        self.heldPorts = []
+        guard configuration.listens else { return try await self.process.stop() }
+        if running == nil { try await self.process.start() } else { try await self.process.reload() }
+        try await self.wait { $0 == configuration.digest }
+    }
+
+    /// Nil if none runs. One that does not answer is ended.
+    private func runningDigest() async throws -> String? {
+        guard self.process.isRunning else { return nil }
+        do {
+            return try await self.wait { _ in true }
+        } catch is IngressError {
+            try await self.process.kill()
+            return nil
+        }
+    }
+
+    /// Asks for the newest worker's digest until it is the awaited one. A master that reloads refuses connections.
+    @discardableResult
+    private func wait(for isAwaited: (String) -> Bool) async throws -> String {
+        let deadline = self.clock.steady() + Self.reloadTime
+        while self.clock.steady() < deadline, self.process.isRunning {
+            let lines = (try? await self.process.run(commands: ["show info"]))?.split(separator: "\n") ?? []
+            let digest = lines.first { $0.hasPrefix("description: table") }.map { String($0.suffix(64)) }
+            if let digest, isAwaited(digest) { return digest }
+            try await self.clock.sleep(for: Self.pollInterval)
+        }
+        throw IngressError("haproxy has not taken its configuration")
+    }
+
+    /// False if that takes a reload.
+    private mutating func updateServers(
+        of configuration: HAProxyConfiguration,
+        endpoints: (ServiceBackend) -> [ServerAddress]
+    ) async throws -> Bool {
+        self.heldPorts = Set(self.rendered?.table.ports.map(\.number) ?? [])
+        let slots = ServerSlots(state: try await self.process.run(commands: ["show servers state"]))
+        var commands: [String] = []
+        for backend in configuration.backends {
+            guard let service = backend.service else { continue }
+            guard let more = slots.commands(for: backend.name, endpoints: endpoints(service)) else { return false }
+            commands += more
+        }
+        try await self.process.run(commands: commands)
+        return true
+    }
+
+    /// Renders the table without what would make HAProxy refuse all of it.
+    private mutating func render(_ whole: RoutingTable) -> HAProxyConfiguration {
+        var table = whole
+        self.refusedPEMs.formIntersection(whole.keyPairs.values)
+        let refused = whole.keyPairs.filter { self.refusedPEMs.contains($0.value) }.keys.sorted()
+        for name in refused { table.keyPairs[name] = nil }
+        self.omissions = refused.map { "haproxy refuses the certificate of the Secret \($0)" }
+        let hasIPv6 = Files.exists("/proc/net/if_inet6")
+        for port in whole.ports.map(\.number) where !self.heldPorts.contains(port) {
+            guard let problem = self.problem(with: port) else { continue }
+            table.ports.removeAll { $0.number == port }
+            self.omissions.append("\(problem)")
+        }
+        if let rendered = self.rendered, rendered.table == table { return rendered.configuration }
+        let configuration = HAProxyConfiguration(
+            table,
+            host: .init(directory: self.process.directory, hasIPv6: hasIPv6)
+        )
+        self.rendered = (table, configuration)
+        return configuration
+    }
+
+    /// The reason why HAProxy could not listen at a port.
+    private func problem(with port: Int) -> PortCheck.Problem? {
+        guard let holder = PortHolder.find(.tcp, port: port) else {
+            return PortCheck.problem(.tcp, host: "0.0.0.0", port: port)
+        }
+        return self.process.isOwn(holder.process) ? nil : .taken(port: port, by: holder)
+    }
+}

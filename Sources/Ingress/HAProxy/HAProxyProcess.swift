@@ -1,0 +1,158 @@
+internal import Core
+internal import Linux
+internal import NIOCore
+internal import NIOPosix
+
+/// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
+package struct HAProxyProcess: Sendable {
+    /// After so long without an answer HAProxy is taken to hang.
+    private static let patienceMilliseconds: Int32 = 30_000
+    /// A line of commands must fit into HAProxy's buffer.
+    private static let commandsPerLineMax = 50
+
+    let directory: String
+    /// The name of its control group; nil: that of this process.
+    private let cgroup: String?
+
+    private var configurationPath: String { "\(self.directory)/haproxy.cfg" }
+    private var candidatePath: String { "\(self.directory)/candidate.cfg" }
+    private var socketPath: String { "\(self.directory)/master.sock" }
+    private var pidPath: String { "\(self.directory)/haproxy.pid" }
+
+    /// The HAProxy whose files are in a directory, whether it runs or not.
+    package init(directory: String, cgroup: String?) { (self.directory, self.cgroup) = (directory, cgroup) }
+
+    /// The path of the program; nil where it is not installed.
+    static var program: String? { ["/usr/sbin/haproxy", "/usr/local/sbin/haproxy"].first(where: Files.exists) }
+
+    /// Ends it, and removes its files, which hold private keys.
+    package func stop() async throws {
+        guard Files.exists(self.directory) else { return }
+        try await self.kill()
+        try Files.removeTree(self.directory)
+    }
+
+    /// Ends all its processes at once.
+    package func kill() async throws {
+        try await Self.offloaded {
+            // A master that is reloading may fork once more.
+            for _ in 0..<3 {
+                let processes = self.processes.compactMap { try? ProcessHandle(pid: $0) }
+                for process in processes { try process.signal(Signal.kill) }
+                for process in processes { _ = try process.waitForExit(milliseconds: Self.patienceMilliseconds) }
+            }
+        }
+    }
+
+    /// True if it runs. A master that reloads is for a moment without its PID file and its command line.
+    var isRunning: Bool {
+        Files.line(self.pidPath).flatMap { Int32($0) }.map(self.isOwn) == true || !self.processes.isEmpty
+    }
+
+    private var processes: [Int32] {
+        ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) }.filter(self.isOwn)
+    }
+
+    /// True for its master and its workers.
+    func isOwn(_ pid: Int32) -> Bool {
+        let words = ((try? Files.read("/proc/\(pid)/cmdline")) ?? []).split(separator: 0)
+        return words.first?.suffix(8).elementsEqual("/haproxy".utf8) == true
+            && words.contains { $0.elementsEqual(self.configurationPath.utf8) }
+    }
+
+    /// Writes a configuration for the next start or reload, unless HAProxy refuses it.
+    /// - Returns: its complaint.
+    func install(_ text: String, files: [String: String]) async throws -> String? {
+        try await Self.offloaded {
+            try Files.makeRestricted(self.directory)
+            try Files.makeDirectories("\(self.directory)/\(HAProxyConfiguration.jail)")
+            for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
+                try Files.replace("\(self.directory)/\(name)", with: Array(content.utf8), durable: false)
+            }
+            if let complaint = try self.run(["-c", "-f", self.candidatePath]) { return complaint }
+            try Files.rename(self.candidatePath, to: self.configurationPath)
+            for name in try Files.names(in: self.directory)
+            where files[name] == nil && [".pem", ".map", ".list"].contains(where: name.hasSuffix) {
+                try Files.remove("\(self.directory)/\(name)")
+            }
+            return nil
+        }
+    }
+
+    /// Starts it with the installed configuration.
+    func start() async throws {
+        let arguments = [
+            "-W", "-D", "-f", self.configurationPath, "-p", self.pidPath, "-S", "\(self.socketPath),mode,600",
+        ]
+        try await Self.offloaded {
+            guard let complaint = try self.run(arguments, in: self.makeGroups()) else { return }
+            throw IngressError("start haproxy: \(complaint)")
+        }
+    }
+
+    /// Has the master start a worker with the installed configuration, which takes over the listening sockets.
+    func reload() async throws { _ = try await self.ask("reload") }
+
+    /// Runs commands of the run-time API in the newest worker, and returns its answers.
+    @discardableResult
+    func run(commands: [String]) async throws -> String {
+        var answers = ""
+        for start in stride(from: 0, to: commands.count, by: Self.commandsPerLineMax) {
+            let some = commands[start...].prefix(Self.commandsPerLineMax)
+            answers += try await self.ask((["@1"] + some + ["quit"]).joined(separator: "; "))
+        }
+        return answers
+    }
+
+    private func ask(_ line: String) async throws -> String {
+        try await Self.offloaded {
+            let socket = try UnixSocket.connect(to: self.socketPath)
+            try socket.writeAll(Array((line + "\n").utf8))
+            var (answer, chunk) = ([UInt8](), [UInt8](repeating: 0, count: 16 << 10))
+            while true {
+                var poller = Poller()
+                _ = poller.add(socket, for: .reading)
+                guard try poller.wait(milliseconds: Self.patienceMilliseconds) > 0 else {
+                    throw IngressError("haproxy does not answer")
+                }
+                let count = try chunk.withUnsafeMutableBytes { try socket.read(into: $0) }
+                guard count > 0 else { return String(decoding: answer, as: UTF8.self) }
+                answer += chunk[..<count]
+            }
+        }
+    }
+
+    /// Makes its control groups, where they can be made, and returns their directories.
+    private func makeGroups() -> [String] {
+        guard let cgroup = self.cgroup, let layout = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
+        else { return [] }
+        let directories = ["cpu", "memory", "pids", "name=systemd"].compactMap {
+            layout.directory(cgroup, controller: $0)
+        }
+        return Set(directories).sorted().filter { (try? Files.makeDirectories($0)) != nil }
+    }
+
+    /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.
+    private func run(_ arguments: [String], in groups: [String] = []) throws -> String? {
+        guard let program = Self.program else { throw IngressError("haproxy is not installed (Debian: haproxy)") }
+        // It is to inherit neither our control groups nor our protection from the OOM killer.
+        let script = """
+            while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs"; shift; done; shift
+            echo 0 > /proc/self/oom_score_adj; exec "$@" 2>&1
+            """
+        let words = ["-c", script, "sh"] + groups + ["--", program] + arguments
+        let outcome = try Child(path: "/bin/sh", arguments: words, directory: "/", newSession: true)
+            .run(silenceMilliseconds: 4 * Self.patienceMilliseconds)
+        guard outcome.status != 0 else { return nil }
+        let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
+        return lines.filter { !$0.hasPrefix("[NOTICE]") && !$0.hasPrefix("[WARNING]") }.prefix(20).joined(
+            separator: "; "
+        )
+    }
+
+    private static func offloaded<Result: Sendable>(_ body: @escaping @Sendable () throws -> Result) async throws
+        -> Result
+    {
+        try await NIOThreadPool.singleton.runIfActive(body)
+    }
+}

@@ -1,0 +1,79 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// An endpoint's address and port.
+struct ServerAddress: Hashable, Sendable {
+    var address: IPAddress
+    var port: Int
+
+    /// The endpoints of a port of a Service: the ready ones, or else those that still serve while they terminate.
+    static func endpoints(of port: String, in slices: [DiscoveryV1.EndpointSlice]) -> [ServerAddress] {
+        var (ready, serving) = (Set<ServerAddress>(), Set<ServerAddress>())
+        for slice in slices {
+            let match = slice.ports.first { $0.name ?? "" == port && $0.protocol ?? "TCP" == "TCP" }
+            guard let number = match?.port else { continue }
+            for endpoint in slice.endpoints {
+                guard let address = endpoint.addresses.first.flatMap({ IPAddress($0) }) else { continue }
+                let server = ServerAddress(address: address, port: Int(number))
+                if endpoint.conditions.ready != false { ready.insert(server) }
+                if endpoint.conditions.serving == true { serving.insert(server) }
+            }
+        }
+        let all = ready.isEmpty ? serving : ready
+        // A pod with two addresses is one server.
+        let isIPv4 = all.contains { $0.address.isIPv4 }
+        return all.filter { $0.address.isIPv4 == isIPv4 }.sorted { left, right in
+            left.address == right.address
+                ? left.port < right.port : left.address.bytes.lexicographicallyPrecedes(right.address.bytes)
+        }
+    }
+}
+
+/// The servers of a running HAProxy. Each backend has more than its Service has endpoints, so that the run-time API can
+/// give spare ones an address. Servers that 2.6 adds at run time would not reuse their connections.
+struct ServerSlots {
+    private struct Slot {
+        var name: String
+        /// Nil in maintenance.
+        var server: ServerAddress?
+        var secondsUnchanged: Int
+    }
+
+    private var backends: [String: [Slot]] = [:]
+
+    /// The `server` lines of a backend.
+    static func lines(for endpoints: [ServerAddress]) -> [String] {
+        let used = endpoints.enumerated().map { "server s\($0) \($1.address):\($1.port)" }
+        return used + (used.count..<2 * used.count + 4).map { "server s\($0) 127.0.0.1:1 disabled" }
+    }
+
+    /// Reads the answer to `show servers state`.
+    init(state: String) {
+        for line in state.utf8.split(separator: UInt8(ascii: "\n")) {
+            let fields = line.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
+            guard fields.count > 18, let admin = Int(fields[6]), let seconds = Int(fields[9]),
+                let port = Int(fields[18])
+            else { continue }
+            let server = admin & 1 == 0 ? IPAddress(fields[4]).map { ServerAddress(address: $0, port: port) } : nil
+            self.backends[fields[1], default: []].append(
+                Slot(name: fields[3], server: server, secondsUnchanged: seconds)
+            )
+        }
+    }
+
+    /// The commands that give a backend these endpoints, new ones before old ones go; nil if it has too few servers.
+    func commands(for backend: String, endpoints: [ServerAddress]) -> [String]? {
+        let slots = self.backends[backend] ?? []
+        let (present, wanted) = (Set(slots.compactMap(\.server)), Set(endpoints))
+        let missing = endpoints.filter { !present.contains($0) }
+        // The longest unused first: another may still have connections to its former pod.
+        let spare = slots.filter { $0.server == nil }.sorted { $0.secondsUnchanged > $1.secondsUnchanged }
+        guard missing.count <= spare.count else { return nil }
+        let added = zip(spare, missing).flatMap { slot, server in
+            ["addr \(server.address) port \(server.port)", "state ready"].map { "\(slot.name) \($0)" }
+        }
+        let removed = slots.filter { $0.server.map(wanted.contains) == false }.map { "\($0.name) state maint" }
+        return (added + removed).map { "set server \(backend)/\($0)" }
+    }
+}

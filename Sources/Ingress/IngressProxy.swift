@@ -1,0 +1,116 @@
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Wire
+
+/// The ingress controller's part on every node: it runs HAProxy while the published routing table has a port.
+///
+/// Until then it has one watch, and no timer.
+package struct IngressProxy: Sendable {
+    /// The interval at which HAProxy is looked after, and what has failed is tried again.
+    private static let checkInterval = Duration.seconds(2)
+    private static let byService = ObjectIndex("service") { object in
+        let metadata = DiscoveryV1.EndpointSlice(underlying: object).metadata
+        return metadata.labels["kubernetes.io/service-name"].map { ["\(metadata.namespace)/\($0)"] } ?? []
+    }
+
+    private let nodeName: String
+    private let process: HAProxyProcess
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+
+    /// - Parameter client: may watch EndpointSlices, read the Secrets of `PublishedTable`, and write events.
+    package init(
+        nodeName: String,
+        process: HAProxyProcess,
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.nodeName = nodeName
+        self.process = process
+        self.client = client
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// Runs until cancelled; HAProxy goes on after that.
+    package func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let head = try informers.tableHead()
+        let (phaseBell, bell) = (Doorbell(), Doorbell())
+        head.onChange { _, new in
+            // A head that somebody has deleted is about to be published again.
+            guard new != nil else { return }
+            phaseBell.ring()
+            bell.ring()
+        }
+        let isWanted: @Sendable () -> Bool = { head.get(PublishedTable.head)?.data.isEmpty == false }
+        try await informers.run(bell: phaseBell, phase: isWanted) { isWanted in
+            guard isWanted else { return try await self.process.stop() }
+            let (client, clock) = (self.client, self.clock)
+            let events = EventRecorder(
+                client: client,
+                component: "ingress-proxy",
+                host: self.nodeName,
+                clock: clock,
+                logger: self.logger
+            )
+            let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { await events.run() }
+                try await self.serve(head, informers: slices, bell: bell, events: events)
+            }
+        }
+    }
+
+    private func serve(
+        _ head: Informer<CoreV1.Secret>,
+        informers: SharedInformers,
+        bell: Doorbell,
+        events: EventRecorder
+    ) async throws {
+        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [Self.byService])
+        slices.onChange { _, _ in bell.ring() }
+        var driver = HAProxyDriver(process: self.process, clock: self.clock)
+        var published: (version: String, table: RoutingTable)?
+        var reported: [String] = []
+        try await informers.run(repeating: {
+            var problems: [String] = []
+            if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
+                do {
+                    let table = try await PublishedTable.read(head: secret) {
+                        try await self.client.get(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: $0)
+                    }
+                    published = (secret.metadata.resourceVersion, table)
+                } catch {
+                    self.logger.warning("failed to read the routing table", metadata: [LogKey.error: "\(error)"])
+                }
+            }
+            do {
+                if let table = published?.table {
+                    try await driver.apply(table) { service in
+                        let own = slices.list(by: Self.byService, "\(service.namespace)/\(service.name)")
+                        return ServerAddress.endpoints(of: service.port, in: own)
+                    }
+                }
+            } catch {
+                try Task.checkCancellation()
+                problems.append("\(error)")
+            }
+            problems += driver.omissions
+            for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
+            reported = problems
+            await bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+        })
+    }
+
+    private func report(_ problem: String, to events: EventRecorder) {
+        self.logger.warning("failed to serve all routes", metadata: [LogKey.error: "\(problem)"])
+        // As the kubelet names its Node.
+        let node = CoreV1.ObjectReference { ($0.kind, $0.name, $0.uid) = ("Node", self.nodeName, self.nodeName) }
+        events.record(node, .warning, reason: "FailedToServeIngress", message: problem)
+    }
+}

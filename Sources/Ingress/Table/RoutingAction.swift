@@ -1,0 +1,67 @@
+/// The handling of a request that a rule has matched.
+struct RoutingAction: Hashable, Codable, Sendable {
+    /// The source of the response.
+    enum Target: Hashable, Codable, Sendable {
+        case service(ServiceBackend)
+        /// A host of nil is the request's; a port of nil is the scheme's.
+        case redirect(isTLS: Bool, host: String?, port: Int?, status: Int)
+        case status(Int)
+    }
+
+    /// A step before the target, or on its response.
+    enum Filter: Hashable, Codable, Sendable {
+        /// Refuses clients outside these CIDRs.
+        case allowSources([String])
+        case requestHeader(HeaderChange)
+        case responseHeader(HeaderChange)
+        case replacePath(String)
+        /// Both without a slash at the end.
+        case replacePrefix(String, with: String)
+        case mirror(ServiceBackend, numerator: Int, denominator: Int)
+    }
+
+    /// A change of a header field.
+    enum HeaderChange: Hashable, Codable, Sendable {
+        case set(name: String, value: String)
+        case add(name: String, value: String)
+        case remove(name: String)
+    }
+
+    /// Retries of requests of any method, beyond those that all actions get.
+    struct Retry: Hashable, Codable, Sendable {
+        /// The response codes on which HAProxy can retry.
+        static let possibleStatuses: Set = [401, 403, 404, 408, 425, 500, 501, 502, 503, 504]
+        static let attemptsMax = 10
+
+        var attempts: Int
+        var statuses: [Int] = []
+    }
+
+    /// The longest timeout that HAProxy takes, which stands for none: nearly 25 days.
+    static let timeoutMillisecondsMax = Int(Int32.max)
+
+    var target: Target
+    var filters: [Filter] = []
+    /// The time for which the backend may be silent; nil: the default.
+    var timeoutMilliseconds: Int?
+    var retry: Retry?
+}
+
+/// A port of a Service, to whose endpoints requests go.
+struct ServiceBackend: Hashable, Codable, Sendable {
+    /// The application protocol of the endpoints.
+    enum Scheme: String, Codable, Sendable {
+        case http
+        /// HTTP/2 without TLS, by prior knowledge.
+        case h2c
+        /// HTTP/2 or HTTP/1.1, as ALPN has it.
+        case https
+        case tcp
+    }
+
+    var namespace: String
+    var name: String
+    /// The port's name, by which EndpointSlices know it.
+    var port: String
+    var scheme = Scheme.http
+}

@@ -1,0 +1,46 @@
+/// A match on requests, and the actions among which those that match are shared.
+struct RoutingRule: Hashable, Codable, Sendable {
+    /// A match on the path.
+    enum Path: Hashable, Codable, Sendable {
+        case exact(String)
+        /// Whole segments, without a slash at the end: the empty prefix matches all.
+        case prefix(String)
+
+        init(prefix text: String) { self = .prefix(text.withoutTrailingSlashes) }
+
+        var text: String {
+            switch self {
+            case .exact(let text), .prefix(let text): text
+            }
+        }
+    }
+
+    /// A match on anything but host and path.
+    enum Condition: Hashable, Codable, Sendable {
+        case method(String)
+        case header(name: String, value: String)
+        case query(name: String, value: String)
+        case cookie(name: String, value: String)
+        case pathSuffix(String)
+    }
+
+    /// An action with its share of the requests.
+    struct Choice: Hashable, Codable, Sendable {
+        var weight = 1
+        var action: RoutingAction
+    }
+
+    /// A line of HAProxy's configuration has 64 words at most.
+    static let conditionsMax = 40
+
+    var host = HostPattern.any
+    var path = Path.prefix("")
+    var conditions: [Condition] = []
+    var choices: [Choice]
+}
+
+extension String {
+    var withoutTrailingSlashes: String {
+        String(decoding: self.utf8.reversed().drop { $0 == UInt8(ascii: "/") }.reversed(), as: UTF8.self)
+    }
+}

@@ -1,0 +1,35 @@
+/// The routing model: all that Ingresses and Gateways ask of a node's proxy, without the endpoints of Services.
+package struct RoutingTable: Hashable, Codable, Sendable {
+    /// A TCP port at which every node listens.
+    struct Port: Hashable, Codable, Sendable {
+        var number: Int
+        var isTLS: Bool
+        /// The rules for HTTP requests. Of those with the same host and path the first that matches is taken.
+        var rules: [RoutingRule] = []
+        /// The rules for TLS connections that are passed on as they are, by their server name.
+        var passthrough: [RoutingRule] = []
+        /// Of those for the same host the first is shown.
+        var certificates: [Certificate] = []
+    }
+
+    /// A certificate for a server name (SNI).
+    struct Certificate: Hashable, Codable, Sendable {
+        var host: HostPattern
+        /// A key of `keyPairs`.
+        var keyPair: String
+    }
+
+    /// In the order of their numbers.
+    var ports: [Port] = []
+    /// Certificate chains with their private keys (PEM), by the `namespace/name` of their Secrets.
+    var keyPairs: [String: String] = [:]
+
+    /// Adds to a port, which is opened if need be.
+    mutating func edit(port number: Int, isTLS: Bool, _ change: (inout Port) -> Void) {
+        let index = self.ports.firstIndex { $0.number >= number } ?? self.ports.count
+        if self.ports.dropFirst(index).first?.number != number {
+            self.ports.insert(Port(number: number, isTLS: isTLS), at: index)
+        }
+        change(&self.ports[index])
+    }
+}

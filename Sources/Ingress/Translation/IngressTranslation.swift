@@ -1,0 +1,248 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// Translates the Ingresses of our classes. A field that is wrong is left out, and all else is served.
+struct IngressTranslation {
+    /// A host and path, which only one Ingress can have.
+    private struct Claim: Hashable {
+        var host: HostPattern
+        var path: RoutingRule.Path
+    }
+
+    /// The rules for a claim: one, or with a canary several.
+    private struct Entry {
+        var owner: ObjectKey
+        var rules: [RoutingRule]
+        var redirects = false
+        var hasCanary = false
+    }
+
+    /// One Ingress while it is read.
+    private struct Source {
+        var key: ObjectKey
+        var annotations: IngressAnnotations
+        /// The hosts for which it has a certificate that can be served.
+        var secured: Set<HostPattern> = []
+    }
+
+    /// The Ingresses that are ours, each with its problems.
+    private(set) var problems: [ObjectKey: [FieldProblem]] = [:]
+    private var entries: [Claim: Entry] = [:]
+    private var order: [Claim] = []
+    /// Default backends, which come after all rules of their hosts.
+    private var fallbacks: [Entry] = []
+    /// The default backend of an Ingress without rules, which is meant for all hosts and comes before the others.
+    private var standard: Entry?
+    private var certificates: [HostPattern: (owner: ObjectKey, pem: String)] = [:]
+    private var passedThrough: [HostPattern: ObjectKey] = [:]
+
+    init(into builder: inout TableBuilder) {
+        let all = Self.ours(in: builder.world).map { ($0, IngressAnnotations($0.metadata.annotations)) }
+        // A canary needs the Ingress beside which it stands.
+        for (ingress, annotations) in all.filter({ $1.canary == nil }) + all.filter({ $1.canary != nil }) {
+            var source = Source(key: ObjectKey(ingress.metadata), annotations: annotations)
+            self.problems[source.key] = annotations.problems
+            self.attempt(for: source.key) { own throws(FieldProblem) in
+                let paths = ingress.spec.rules.map { ($0.ingressRuleValue.http?.paths.count ?? 0) + 1 }
+                try builder.reserve(rules: paths.reduce(1, +) + ingress.spec.tls.reduce(0) { $0 + $1.hosts.count })
+                if annotations.canary == nil { own.addCertificates(of: ingress.spec, source: &source, to: &builder) }
+                own.addRules(of: ingress.spec, source: source, to: &builder)
+            }
+        }
+        guard !all.isEmpty else { return }
+        let entries = (self.order.map { self.entries[$0] } + [self.standard]).compactMap(\.self) + self.fallbacks
+        let ports = builder.ports
+        builder.table.edit(port: ports.http, isTLS: false) { port in
+            port.rules += entries.flatMap { $0.redirects ? Self.redirection(of: $0, to: ports.https) : $0.rules }
+        }
+        guard builder.table.ports.contains(where: { $0.number == ports.https }) else { return }
+        builder.table.edit(port: ports.https, isTLS: true) { $0.rules += entries.flatMap(\.rules) }
+    }
+
+    private static func ours(in world: World) -> [NetworkingV1.Ingress] {
+        let classes = world.list(NetworkingV1.IngressClass.self).filter {
+            $0.spec.controller == IngressNames.controller
+        }
+        let isDefault = classes.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
+        return world.list(NetworkingV1.Ingress.self).filter { ingress in
+            let name = ingress.metadata.annotations["kubernetes.io/ingress.class"] ?? ingress.spec.ingressClassName
+            return name.map(classes.map(\.metadata.name).contains) ?? isDefault
+        }.sorted { $0.metadata.precedes($1.metadata) }
+    }
+
+    private static func redirection(of entry: Entry, to port: Int) -> [RoutingRule] {
+        let target = RoutingAction.Target.redirect(isTLS: true, host: nil, port: port == 443 ? nil : port, status: 308)
+        return entry.rules.suffix(1).map {
+            RoutingRule(host: $0.host, path: $0.path, choices: [.init(action: .init(target: target))])
+        }
+    }
+
+    private mutating func attempt(for key: ObjectKey, _ body: (inout Self) throws(FieldProblem) -> Void) {
+        do { try body(&self) } catch { self.problems[key, default: []].append(error) }
+    }
+
+    private mutating func addCertificates(
+        of spec: NetworkingV1.IngressSpec,
+        source: inout Source,
+        to builder: inout TableBuilder
+    ) {
+        for (index, tls) in spec.tls.enumerated() where !source.annotations.isPassthrough {
+            let (key, field) = (source.key, "spec.tls[\(index)]")
+            let secret = ObjectKey(namespace: key.namespace, name: tls.secretName)
+            let names = tls.hosts.isEmpty ? spec.rules.map(\.host) : tls.hosts
+            self.attempt(for: key) { own throws(FieldProblem) in
+                guard !tls.secretName.isEmpty else {
+                    throw FieldProblem("InvalidCertificateRef", at: "\(field).secretName", "is needed")
+                }
+                let pem = try builder.keyPair(secret, at: "\(field).secretName")
+                for name in names.isEmpty ? [""] : names {
+                    let host = HostPattern(ingress: name)
+                    source.secured.insert(host)
+                    guard let other = own.certificates[host] else {
+                        own.certificates[host] = (key, pem)
+                        builder.serve((secret, pem), for: host, port: builder.ports.https)
+                        continue
+                    }
+                    guard other.pem != pem else { continue }
+                    let text = "\"\(name)\" has the certificate of the Ingress \(other.owner)"
+                    own.problems[key, default: []].append(FieldProblem("HostConflict", at: "\(field).hosts", text))
+                }
+            }
+        }
+    }
+
+    private mutating func addRules(of spec: NetworkingV1.IngressSpec, source: Source, to builder: inout TableBuilder) {
+        for (index, rule) in spec.rules.enumerated() {
+            let host = HostPattern(ingress: rule.host)
+            for (number, path) in (rule.ingressRuleValue.http?.paths ?? []).enumerated() {
+                let field = "spec.rules[\(index)].http.paths[\(number)]"
+                self.attempt(for: source.key) { own throws(FieldProblem) in
+                    let (match, rewrite) = try IngressPath.read(
+                        path,
+                        annotations: source.annotations,
+                        at: "\(field).path"
+                    )
+                    var action = own.action(path.backend, source: source, builder: builder, at: "\(field).backend")
+                    action.filters += rewrite
+                    let rule = RoutingRule(host: host, path: match, choices: [.init(action: action)])
+                    if source.annotations.isPassthrough {
+                        try own.passThrough(rule, source: source, to: &builder, at: field)
+                    }
+                    try own.claim(rule, source: source, at: field)
+                }
+            }
+        }
+        guard let backend = spec.defaultBackend, source.annotations.canary == nil else { return }
+        let action = self.action(backend, source: source, builder: builder, at: "spec.defaultBackend")
+        if spec.rules.isEmpty {
+            if let other = self.standard {
+                let text = "the Ingress \(other.owner) has the default backend"
+                let problem = FieldProblem("HostConflict", at: "spec.defaultBackend", text)
+                return self.problems[source.key, default: []].append(problem)
+            }
+            return self.standard = Self.entry(RoutingRule(choices: [.init(action: action)]), source: source)
+        }
+        for host in spec.rules.map({ HostPattern(ingress: $0.host) }) + [.any] {
+            self.fallbacks.append(Self.entry(RoutingRule(host: host, choices: [.init(action: action)]), source: source))
+        }
+    }
+
+    private static func entry(_ rule: RoutingRule, source: Source) -> Entry {
+        let annotations = source.annotations
+        let wildcard = HostPattern.child(of: String(rule.host.domain.drop { $0 != "." }.dropFirst()))
+        let isSecured = !source.secured.isDisjoint(with: [rule.host, wildcard, .any])
+        let redirects =
+            annotations.redirectsAlways || annotations.isPassthrough || annotations.redirectsWithTLS && isSecured
+        return Entry(owner: source.key, rules: [rule], redirects: redirects)
+    }
+
+    /// A backend that cannot be found answers 503: its requests must not go to a shorter path's.
+    private mutating func action(
+        _ backend: NetworkingV1.IngressBackend,
+        source: Source,
+        builder: TableBuilder,
+        at field: String
+    ) -> RoutingAction {
+        let annotations = source.annotations
+        var action = RoutingAction(target: .status(503))
+        self.attempt(for: source.key) { _ throws(FieldProblem) in
+            guard let named = backend.service else {
+                throw .unsupported("\(field).resource", "only Services are backends")
+            }
+            let key = ObjectKey(namespace: source.key.namespace, name: named.name)
+            var service = try builder.service(
+                key,
+                port: (Int(named.port.number), named.port.name),
+                at: "\(field).service"
+            )
+            service.scheme = annotations.scheme ?? service.scheme
+            guard !annotations.isClosed else { return }
+            action = RoutingAction(
+                target: .service(service),
+                filters: annotations.sources + annotations.hostHeader,
+                timeoutMilliseconds: annotations.timeoutMilliseconds,
+                retry: annotations.retry
+            )
+        }
+        return action
+    }
+
+    private mutating func passThrough(
+        _ rule: RoutingRule,
+        source: Source,
+        to builder: inout TableBuilder,
+        at field: String
+    ) throws(FieldProblem) {
+        guard rule.host != .any, source.annotations.sources.isEmpty else {
+            throw .unsupported(field, "ssl-passthrough needs a host, and cannot have source ranges")
+        }
+        guard self.passedThrough[rule.host] != source.key else { return }
+        if let other = self.passedThrough[rule.host] ?? self.certificates[rule.host]?.owner {
+            throw FieldProblem("HostConflict", at: field, "TLS for this host is taken by the Ingress \(other)")
+        }
+        guard case .service(var service) = rule.choices.first?.action.target else { return }
+        service.scheme = .tcp
+        self.passedThrough[rule.host] = source.key
+        builder.table.edit(port: builder.ports.https, isTLS: true) { port in
+            port.passthrough.append(
+                RoutingRule(host: rule.host, choices: [.init(action: .init(target: .service(service)))])
+            )
+        }
+    }
+
+    private mutating func claim(_ rule: RoutingRule, source: Source, at field: String) throws(FieldProblem) {
+        let claim = Claim(host: rule.host, path: rule.path)
+        guard var entry = self.entries[claim] else {
+            guard source.annotations.canary == nil else {
+                throw .unsupported(field, "a canary needs another Ingress with this host and path")
+            }
+            self.entries[claim] = Self.entry(rule, source: source)
+            return self.order.append(claim)
+        }
+        guard let canary = source.annotations.canary, !entry.hasCanary, entry.owner.namespace == source.key.namespace,
+            let main = entry.rules.first?.choices.first?.action, let own = rule.choices.first?.action
+        else {
+            throw FieldProblem("HostConflict", at: field, "this host and path are taken by the Ingress \(entry.owner)")
+        }
+        // As in ingress-nginx, a canary has all but its backend from the other Ingress.
+        var action = main
+        if case .service = main.target { action.target = own.target }
+        var shared = rule
+        shared.choices = [
+            .init(weight: canary.weight, action: action),
+            .init(weight: max(canary.total - canary.weight, 0), action: main),
+        ]
+        entry.rules = canary.overrides.map { condition, isCanary in
+            RoutingRule(
+                host: rule.host,
+                path: rule.path,
+                conditions: [condition],
+                choices: [.init(action: isCanary ? action : main)]
+            )
+        }
+        entry.rules.append(shared)
+        entry.hasCanary = true
+        self.entries[claim] = entry
+    }
+}

@@ -1,0 +1,43 @@
+internal import Identity
+internal import SwiftASN1
+internal import X509
+
+/// The check of TLS Secrets. It remembers its verdicts from one pass to the next, as reading a key takes long.
+struct KeyPairChecks {
+    private static let bytesMax = 64 << 10
+
+    private var current: [KeyPair: String?] = [:]
+    private var former: [KeyPair: String?] = [:]
+
+    /// Forgets the pairs that were not asked about since the last call.
+    mutating func beginPass() { (self.former, self.current) = (self.current, [:]) }
+
+    /// The flaw for which a pair cannot be served; nil if it can.
+    mutating func flaw(of pair: KeyPair) -> String? {
+        let flaw = self.current[pair] ?? self.former[pair] ?? Self.check(pair)
+        self.current[pair] = .some(flaw)
+        return flaw
+    }
+
+    private static func check(_ pair: KeyPair) -> String? {
+        guard pair.certificatePEM.utf8.count + pair.privateKeyPEM.utf8.count <= Self.bytesMax else {
+            return "tls.crt and tls.key are larger than 64 KiB"
+        }
+        guard let text = Self.block("CERTIFICATE", in: pair.certificatePEM),
+            let leaf = try? Certificate(pemEncoded: text)
+        else { return "tls.crt holds no certificate in PEM" }
+        guard let text = Self.block("PRIVATE KEY", in: pair.privateKeyPEM),
+            let key = try? Certificate.PrivateKey(pemEncoded: text)
+        else { return "tls.key holds no private key in PEM (RSA of 2048 bits or more, ECDSA or Ed25519)" }
+        return key.publicKey == leaf.publicKey ? nil : "tls.key is not the key of the first certificate in tls.crt"
+    }
+
+    /// The first PEM block whose label ends so. Comments and `EC PARAMETERS` often come before it.
+    private static func block(_ label: String, in text: String) -> String? {
+        let lines = text.split(whereSeparator: \.isNewline)
+        guard let begin = lines.firstIndex(where: { $0.hasPrefix("-----BEGIN") && $0.hasSuffix("\(label)-----") }),
+            let end = lines[begin...].firstIndex(where: { $0.hasPrefix("-----END") })
+        else { return nil }
+        return lines[begin...end].joined(separator: "\n")
+    }
+}

@@ -1,0 +1,61 @@
+#!/bin/bash
+# Prints the requests a second that a cluster's HAProxy passes, with 1,000 hosts and paths, beside those of an HAProxy
+# that does nothing but pass them on. Both have the same backend; they take turns, and the median counts. With few
+# processors the load takes them from the proxy, so that its processor time for a request is printed as well.
+# Usage: ingress.sh MARTLET. QUICK=1 for a short look.
+set -euo pipefail
+export PATH=$PATH:/usr/sbin:/sbin
+[ $$ = 1 ] || exec unshare --mount --net --pid --uts --ipc --fork --mount-proc --kill-child bash "$0" "$@"
+
+M=$(realpath "$1") D=$(mktemp -d /tmp/martlet-bench-XXXXXX) rounds=$([ -z "${QUICK:-}" ] && echo 7 || echo 1)
+F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
+export KUBECONFIG=$D/kubeconfig
+trap 'kill $(cat $D/bare.pid) || true; $M reset --force $F >/dev/null; rm -rf $D' EXIT
+ip -batch - <<END
+link set lo up
+link add up0 type veth peer name up1
+address add 192.0.2.1/24 dev up0
+link set up0 up
+link set up1 up
+route add default via 192.0.2.2
+END
+$M up $F --detach >/dev/null
+
+# plain NAME LINES: an HAProxy of our own.
+plain() {
+    printf '%s\n' defaults 'mode http' 'timeout connect 2s' 'timeout client 60s' 'timeout server 60s' "listen $1" \
+        "${@:2}" > $D/$1.cfg
+    haproxy -D -f $D/$1.cfg -p $D/$1.pid
+}
+plain backend 'bind :8080' 'http-request return status 200 content-type text/plain string hello'
+plain bare 'bind :81' 'server backend 192.0.2.1:8080'
+
+jq -n '{apiVersion: "v1", kind: "List", items: [
+    {apiVersion: "v1", kind: "Service", metadata: {name: "web"}, spec: {ports: [{port: 80}]}},
+    {apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice", addressType: "IPv4", ports: [{name: "", port: 8080}],
+        metadata: {name: "web", labels: {"kubernetes.io/service-name": "web"}}, endpoints: [{addresses: ["192.0.2.1"]}]},
+    {apiVersion: "networking.k8s.io/v1", kind: "Ingress", metadata: {name: "web"}, spec: {rules: [range(100) |
+        {host: "h\(.).test", http: {paths: [range(10) |
+            {path: "/p\(.)", pathType: "Prefix", backend: {service: {name: "web", port: {number: 80}}}}]}}]}}]}' |
+    "$(dirname "$M")/mctl" create -f - >/dev/null
+curl -sf -o /dev/null --retry 20 --retry-delay 1 --retry-all-errors --noproxy '*' -H 'Host: h50.test' 192.0.2.1/p5
+# The kernel shares the processors out by control groups.
+group=$(grep -om 1 'martlet.*-ingress$' /proc/$(cat $D/state/ingress/haproxy.pid)/cgroup || echo none)
+for directory in $(find /sys/fs/cgroup -maxdepth 2 -name $group); do cat $D/bare.pid > $directory/cgroup.procs; done
+
+ticks() { for pid in $(pgrep -f "haproxy.* $1"); do cat /proc/$pid/stat; done | awk '{ sum += $14 + $15 } END { print sum }'; }
+# measure PORT CONFIGURATION: requests a second, and the proxy's microseconds for one.
+measure() {
+    local before=$(ticks $2)
+    wrk -t 1 -c 32 -d 2s -H 'Host: h50.test' "http://192.0.2.1:$1/p5/$RANDOM" > $D/load
+    ! grep -E 'Non-2xx|Socket errors' $D/load >&2 || exit 1
+    awk -v ticks=$(($(ticks $2) - before)) '/requests in/ { count = $1 } /^Requests/ { print $2, ticks * 10000 / count }' $D/load
+}
+for _ in $(seq $rounds); do
+    measure 81 $D/bare.cfg >> $D/bare
+    measure 80 $D/state/ingress >> $D/ours
+done
+median() { cut -d ' ' -f $2 $D/$1 | sort -n | sed -n "$(((rounds + 1) / 2))p"; }
+echo $(median ours 1) $(median bare 1) $(median ours 2) $(median bare 2) | awk '{
+    printf "ingress, 1,000 paths: %d requests/s, bare HAProxy %d: %.0f %% (aim: 95)\n", $1, $2, 100 * $1 / $2
+    printf "ingress, processor time: %.1f us a request, bare HAProxy %.1f\n", $3, $4 }'
