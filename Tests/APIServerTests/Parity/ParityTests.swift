@@ -13,7 +13,7 @@ struct ParityTests {
 
     @Test(arguments: [
         "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "schemas", "watches",
-        "families",
+        "families", "gated",
     ])
     func answersAreTheOriginals(name: String) async throws {
         var transcript = try ParityRecording(name)
@@ -22,6 +22,8 @@ struct ParityTests {
         try await TestServer.run {
             $0.serviceAccountKey = key
             if name == "families" { $0.serviceCIDRs = ["fd00:96::/108", "10.96.0.0/12"] }
+            guard name == "gated" else { return }
+            $0.features = FeatureGates([.clusterTrustBundle, .clusterTrustBundleProjection, .volumeAttributesClass])
         } _: { [transcript] server in
             var client = try ParityClient(client: server.admin)
             for exchange in transcript.exchanges {
