@@ -108,7 +108,8 @@ struct LoadAutoscalingTests {
         let expected = [
             "served": """
             "value":"0"
-            Error from server (NotFound): the server could not find the metric nothing for pods
+            Error from server (NotFound): the server could not find the metric nothing for pods (3 pods: not \
+            running, or without the annotation prometheus.io/scrape and a port; 1 pod: no such series)
             Forbidden
             """,
             "to zero and back": "0\n2",

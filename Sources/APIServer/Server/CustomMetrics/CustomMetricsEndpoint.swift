@@ -32,16 +32,13 @@ struct CustomMetricsEndpoint: Sendable {
             name: info.subresource,
             selector: try Self.selector("metricLabelSelector", request)
         )
-        let items: [JSONValue] =
-            switch info.resource {
-            case "pods": try await self.pods(query, request)
-            case "services": try await self.service(query, info)
-            default: []
-            }
-        guard !items.isEmpty else {
+        let findings = try await self.scraper.measure(query, of: self.pods(of: request))
+        guard !findings.measurements.isEmpty else {
             let object = info.name == "*" ? info.resource : "\(info.resource) \(info.name)"
-            throw StatusError(.notFound, "the server could not find the metric \(query.name) for \(object)")
+            let reasons = findings.absences.isEmpty ? "" : " (\(findings.absences.joined(separator: "; ")))"
+            throw StatusError(.notFound, "the server could not find the metric \(query.name) for \(object)\(reasons)")
         }
+        let items = self.items(findings.measurements, info)
         let list: JSONValue = [
             "kind": .string(Self.kind), "apiVersion": .string(Self.apiVersion), "metadata": [:], "items": .array(items),
         ]
@@ -62,29 +59,34 @@ struct CustomMetricsEndpoint: Sendable {
         ]
     }
 
-    private func pods(_ query: PodScraper.Query, _ request: ServerRequest) async throws -> [JSONValue] {
-        let (info, selector) = (request.info, try Self.selector("labelSelector", request))
-        let pods = try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace).filter { pod in
-            info.name == "*" ? selector.matches(pod.metadata.labels) : pod.metadata.name == info.name
+    /// The pods that a request is about. A Service's selector finds them: its Endpoints may name any address.
+    private func pods(of request: ServerRequest) async throws -> [CoreV1.Pod] {
+        let info = request.info
+        let isWanted: (CoreV1.Pod) -> Bool
+        switch info.resource {
+        case "pods":
+            let selector = try Self.selector("labelSelector", request)
+            isWanted = { info.name == "*" ? selector.matches($0.metadata.labels) : $0.metadata.name == info.name }
+        case "services":
+            let service = try await self.stored.find(CoreV1.Service.self, namespace: info.namespace, name: info.name)
+            guard let selector = try? LabelSelector(matchLabels: service?.spec.selector ?? [:]), !selector.isEverything
+            else { return [] }
+            isWanted = { selector.matches($0.metadata.labels) }
+        default: return []
         }
-        return try await self.scraper.measure(query, of: pods).sorted { $0.key < $1.key }.map {
-            self.item($0.value, of: ("Pod", $0.key), info)
-        }
+        return try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace).filter(isWanted)
     }
 
-    /// A Service's value is the sum of its pods'. Its selector finds them: Endpoints may name any address.
-    private func service(_ query: PodScraper.Query, _ info: RequestInfo) async throws -> [JSONValue] {
-        guard let service = try await self.stored.find(CoreV1.Service.self, namespace: info.namespace, name: info.name),
-            let selector = try? LabelSelector(matchLabels: service.spec.selector), !selector.isEverything
-        else { return [] }
-        let pods = try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace)
-        let parts = try await self.scraper.measure(query, of: pods.filter { selector.matches($0.metadata.labels) })
-            .values
+    /// One item for each pod, or one with their sum for a Service.
+    private func items(_ measurements: [String: PodScraper.Measurement], _ info: RequestInfo) -> [JSONValue] {
+        guard info.resource == "services" else {
+            return measurements.sorted { $0.key < $1.key }.map { self.item($0.value, of: ("Pod", $0.key), info) }
+        }
         let sum = PodScraper.Measurement(
-            value: parts.map(\.value).reduce(0, +),
-            window: parts.compactMap(\.window).max()
+            value: measurements.values.map(\.value).reduce(0, +),
+            window: measurements.values.compactMap(\.window).max()
         )
-        return parts.isEmpty ? [] : [self.item(sum, of: ("Service", info.name), info)]
+        return [self.item(sum, of: ("Service", info.name), info)]
     }
 
     private func item(

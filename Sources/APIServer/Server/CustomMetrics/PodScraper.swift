@@ -23,11 +23,25 @@ final class PodScraper: Sendable {
         var window: Duration?
     }
 
+    /// The values of the pods that have a metric, and the reasons of those that have not.
+    struct Findings {
+        /// By pod name.
+        var measurements: [String: Measurement] = [:]
+        /// For an error's message: `2 pods: the scrape failed`.
+        var absences: [String] = []
+    }
+
+    private enum Absence: String, CaseIterable {
+        case noTarget = "not running, or without the annotation prometheus.io/scrape and a port"
+        case failed = "the scrape failed"
+        case noSeries = "no such series"
+    }
+
     private enum Outcome {
         case measured(Measurement)
         /// A counter has had its first reading.
         case begun
-        case missing
+        case missing(Absence)
     }
 
     private static let timeout = Duration.seconds(3)
@@ -45,8 +59,7 @@ final class PodScraper: Sendable {
         self.logger = logger
     }
 
-    /// The values of the pods that have the metric, by pod name.
-    func measure(_ query: Query, of pods: [CoreV1.Pod]) async throws -> [String: Measurement] {
+    func measure(_ query: Query, of pods: [CoreV1.Pod]) async throws -> Findings {
         let requests = self.state.withLock { state in
             state.requests += 1
             return state.requests
@@ -61,7 +74,16 @@ final class PodScraper: Sendable {
             try await self.clock.sleep(for: CounterRates.windowMin + .milliseconds(10))
             outcomes.merge(await self.round(query, of: begun)) { _, second in second }
         }
-        return outcomes.compactMapValues { if case .measured(let measurement) = $0 { measurement } else { nil } }
+        var findings = Findings()
+        var counts: [Absence: Int] = [:]
+        for (name, outcome) in outcomes {
+            if case .measured(let measurement) = outcome { findings.measurements[name] = measurement }
+            if case .missing(let absence) = outcome { counts[absence, default: 0] += 1 }
+        }
+        findings.absences = Absence.allCases.compactMap { absence in
+            counts[absence].map { "\($0) \($0 == 1 ? "pod" : "pods"): \(absence.rawValue)" }
+        }
+        return findings
     }
 
     private func round(_ query: Query, of pods: [CoreV1.Pod]) async -> [String: Outcome] {
@@ -79,10 +101,10 @@ final class PodScraper: Sendable {
     }
 
     private func outcome(_ query: Query, of pod: CoreV1.Pod) async -> Outcome {
-        guard let target = ScrapeTarget(pod) else { return .missing }
+        guard let target = ScrapeTarget(pod) else { return .missing(.noTarget) }
         do {
             switch try await self.scrape(query, at: target) {
-            case nil: return .missing
+            case nil: return .missing(.noSeries)
             case .value(let value): return .measured(Measurement(value: value))
             case .counter(let value):
                 let counter = [pod.metadata.uid, query.name, query.selector.description]
@@ -94,7 +116,7 @@ final class PodScraper: Sendable {
                 "failed to scrape pod metrics",
                 metadata: [LogKey.name: "\(pod.metadata.namespace)/\(pod.metadata.name)", LogKey.error: "\(error)"]
             )
-            return .missing
+            return .missing(.failed)
         }
     }
 
@@ -112,7 +134,8 @@ final class PodScraper: Sendable {
         do {
             let head = HTTPRequestHead(method: "GET", path: target.path, headers: ["accept": "text/plain"])
             let answer = try await client.execute(head, timeout: Self.timeout)
-            while answer.status == 200, let piece = try await answer.body.next() {
+            guard answer.status == 200 else { throw StatusError.internalError("the pod answered \(answer.status)") }
+            while let piece = try await answer.body.next() {
                 try tally.read(Array(piece.readableBytesView))
             }
         } catch {
