@@ -152,7 +152,7 @@ let package = Package(
         ),
         library(
             "Scheduler",
-            ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", nio, logging, deque, heap]
+            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", nio, logging, deque, heap]
         ),
         library(
             "Controllers",

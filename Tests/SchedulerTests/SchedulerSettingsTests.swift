@@ -27,6 +27,10 @@ struct SchedulerSettingsTests {
             "extenders: [{urlPrefix: 'https://a', tlsConfig: {caFile: /ca}}]",
             #"extenders[0].tlsConfig.caFile: Invalid value: "/ca": no such file"#
         ),
+        (
+            "extenders: [{urlPrefix: 'https://a', tlsConfig: {caData: AAAA}}]",
+            "extenders[0].tlsConfig.caData: holds no PEM block"
+        ),
     ])
     func aFaultIsNamedWithFieldAndValue(fields: String, start: String) {
         let error = #expect(throws: SchedulerSettingsError.self) { try SchedulerSettings(fields: fields) }

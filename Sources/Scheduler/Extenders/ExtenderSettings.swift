@@ -1,4 +1,5 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Transport
@@ -75,14 +76,15 @@ struct ExtenderSettings: Sendable {
         let field = extender["tlsConfig"]
         try field.allow(["insecure", "serverName", "certFile", "keyFile", "caFile", "certData", "keyData", "caData"])
         func pem(_ name: String) throws(SchedulerSettingsError) -> String? {
-            let data = try field[name + "Data"].read("must be base64") { $0.string.flatMap { Base64.decode($0).bytes } }
-            if let data { return String(decoding: data, as: UTF8.self) }
-            guard let path = try field[name + "File"].string()?.nonEmpty else { return nil }
-            do {
-                return try readFile(path)
-            } catch {
-                throw field[name + "File"].invalid("\(error)")
+            let (data, file) = (field[name + "Data"], field[name + "File"])
+            var text = try data.read("must be base64") { $0.string.flatMap { Base64.decode($0).bytes } }
+                .map { String(decoding: $0, as: UTF8.self) }
+            if text == nil, let path = try file.string()?.nonEmpty {
+                do { text = try readFile(path) } catch { throw file.invalid("\(error)") }
             }
+            guard let text, PEMBlock.all(in: text).isEmpty else { return text }
+            // Without its value, which may be a key.
+            throw SchedulerSettingsError(description: "\((data.value == nil ? file : data).path): holds no PEM block")
         }
         let authorities = try pem("ca")
         // As with kube-scheduler, `enableHTTPS` without a CA verifies nothing.
