@@ -135,7 +135,7 @@ bench-cluster: test-deps release ## Print what nodes cost to start and join, the
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
 
 bench-network: test-deps release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
-	$(call install,python3 openssl)
+	$(call install,python3 openssl dnsperf dnsmasq-base)
 	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 
 soak: release ## Create and delete RATE pods a second on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.

@@ -8,6 +8,9 @@ struct CorefileReader {
         "max_concurrent", "prefer_udp", "expire", "max_fails", "health_check",
     ]
 
+    /// Every query that is forwarded goes through them.
+    private static let routesMax = 2000
+
     private(set) var corefile = Corefile()
     /// The lines that were passed over, each with its number and the reason.
     private(set) var problems: [String] = []
@@ -16,6 +19,10 @@ struct CorefileReader {
         var hasRoot = false
         for server in try CorefileDirective.all(in: text) {
             let zones = self.zones(of: server)
+            guard self.corefile.routes.count + zones.count * server.block.count <= Self.routesMax else {
+                self.passOver(server, "is beyond the limit of zones")
+                continue
+            }
             hasRoot = hasRoot || zones.contains(WireName())
             if !zones.isEmpty { self.read(server.block, zones: zones) }
         }

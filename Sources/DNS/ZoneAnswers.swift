@@ -121,7 +121,7 @@ struct ZoneAnswers: Sendable {
         to reply: inout DNSReply
     ) -> Bool {
         var exists = false
-        for host in part.items(.host) where prefix.isEmpty || host.name == prefix {
+        for host in part.items(.host, named: prefix) {
             exists = true
             guard !reply.isFull else { break }
             reply.add(address: host.value, for: asked, seconds: self.seconds)

@@ -50,10 +50,11 @@ struct ZoneEntry: Equatable, Sendable {
 
     typealias Item = (name: ArraySlice<UInt8>, value: ArraySlice<UInt8>)
 
-    /// The items of one kind.
+    /// The items of one kind, and of one name if that is not empty.
     struct Items: Sequence, IteratorProtocol {
         fileprivate let bytes: [UInt8]
         fileprivate let kind: Kind
+        fileprivate let name: ArraySlice<UInt8>
         fileprivate var offset: Int
 
         mutating func next() -> Item? {
@@ -62,10 +63,17 @@ struct ZoneEntry: Equatable, Sendable {
                 let start = self.offset
                 let middle = start + 2 + Int(self.bytes[start + 1])
                 self.offset = middle + 1 + Int(self.bytes[middle])
-                guard self.bytes[start] == self.kind.rawValue else { continue }
+                guard self.bytes[start] == self.kind.rawValue, self.isWanted(name: start + 2..<middle) else { continue }
                 return (self.bytes[start + 2..<middle], self.bytes[middle + 1..<self.offset])
             }
             return nil
+        }
+
+        /// Compares in place, and from the end, where the hostnames of a Service differ: it may have thousands.
+        private func isWanted(name range: Range<Int>) -> Bool {
+            guard range.count == self.name.count else { return self.name.isEmpty }
+            let shift = self.name.startIndex - range.lowerBound
+            return range.reversed().allSatisfy { self.bytes[$0] == self.name[$0 + shift] }
         }
     }
 
@@ -77,8 +85,8 @@ struct ZoneEntry: Equatable, Sendable {
     var isHeadless: Bool { self.items(.headless).contains { _ in true } }
     var alias: ArraySlice<UInt8>? { self.items(.alias).first { _ in true }?.value }
 
-    func items(_ kind: Kind) -> Items {
-        Items(bytes: self.bytes, kind: kind, offset: 1 + Int(self.bytes[0]))
+    func items(_ kind: Kind, named name: ArraySlice<UInt8>? = nil) -> Items {
+        Items(bytes: self.bytes, kind: kind, name: name ?? self.bytes[..<0], offset: 1 + Int(self.bytes[0]))
     }
 
     private init?(service: String, namespace: String) {

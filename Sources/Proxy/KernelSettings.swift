@@ -38,11 +38,6 @@ package enum KernelSettings {
         Self.enable(family == .ipv4 ? Self.bridges : Self.bridgesIPv6)
     }
 
-    /// Tries the same for IPv6, by whose link-local addresses pods could go around NetworkPolicies.
-    static func filterBridgedIPv6() {
-        _ = Self.enable(Self.bridgesIPv6)
-    }
-
     private static func enable(_ path: String) -> Bool {
         if Self.read(path) == "1" { return true }
         let descriptor = open(path, O_WRONLY | O_CLOEXEC)

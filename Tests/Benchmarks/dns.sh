@@ -7,7 +7,10 @@ export PATH=$PATH:/usr/sbin:/sbin
 [ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
 M=$(realpath "$1") services=${2:-2000} names=${NAMES:-100000} D=$(mktemp -d)
 F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; echo "never: $*" >&2; exit 1; }
+until_true() {
+    local deadline=$((SECONDS + 60))
+    until "$@" >/dev/null 2>&1; do [ $SECONDS -lt $deadline ] || { echo "never: $*"; tail $D/log; exit 1; } >&2; sleep 0.2; done
+}
 trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
 trap exit INT TERM
 ip link set lo up; ip link add up0 up type veth peer name up1; ip link set up1 up
@@ -50,7 +53,7 @@ ip neighbour add 198.51.100.2 lladdr 02:00:00:00:00:02 dev silent; echo "nameser
 $M dns --kubeconfig $D/kubeconfig --address 127.0.0.1 --port 5301 --resolv-conf $D/resolv.conf > $D/log 2>&1 & ours=$!
 dnsmasq --keep-in-foreground --conf-file=/dev/null --pid-file= --user=root --port=5302 --listen-address=127.0.0.1 \
     --bind-interfaces --no-resolv --no-hosts --addn-hosts=$D/hosts --local=/cluster.local/ & theirs=$!
-is_denied() { busybox nslookup -type=a -port=$1 none.default.svc.cluster.local 127.0.0.1 | grep NXDOMAIN; }
+is_denied() { [[ $(busybox nslookup -type=a -port=$1 none.default.svc.cluster.local 127.0.0.1) = *NXDOMAIN* ]]; }
 until_true is_denied 5301; until_true is_denied 5302
 memory() { awk '/^RssAnon/ { print int($2 / 1024) " MiB" }' /proc/$1/status; }
 row "DNS: anonymous memory with $names names" "$(memory $ours); dnsmasq $(memory $theirs)"

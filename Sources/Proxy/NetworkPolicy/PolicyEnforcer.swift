@@ -213,7 +213,8 @@ package final class PolicyEnforcer: Sendable {
     /// Returns true if packets between the pods of this node meet the rules.
     private func filterBridge(wasFiltered: Bool) async -> Bool {
         if wasFiltered, !KernelSettings.filterBridges() { try? await Program("modprobe")?.run(["br_netfilter"]) }
-        KernelSettings.filterBridgedIPv6()
+        // Also in a cluster without IPv6, by whose link-local addresses pods could go around the rules.
+        _ = KernelSettings.filterBridges(for: .ipv6)
         if KernelSettings.filterBridges() { return true }
         guard wasFiltered else { return false }
         let message = "network policies do not hold between the pods of this node: the kernel lacks br_netfilter"

@@ -24,7 +24,9 @@ struct PolicyMatrixTests {
 
         /// A text with its addresses and blocks in a family: 10.244.0.0/24 becomes fd00::10.244.0.0/120.
         func translated(_ text: String, to family: IPFamily? = nil) -> String {
-            guard family ?? self.families[0] == .ipv6 else { return text }
+            guard family ?? self.families[0] == .ipv6, text.utf8.contains(where: "./".utf8.contains) else {
+                return text
+            }
             return text.replacing(#/::/0|(\d+\.\d+\.\d+\.\d+)(?:/(\d+))?/#) { match in
                 guard let address = match.1 else { return "0.0.0.0/0" }
                 guard let length = match.2.flatMap({ Int($0) }) else { return "fd00::\(address)" }
