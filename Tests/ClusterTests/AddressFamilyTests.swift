@@ -120,6 +120,14 @@ struct AddressFamilyTests {
         echo "== through the API server"
         eventually k get --raw /api/v1/namespaces/default/services/two/proxy/
         kubectl port-forward pod/two 8000:8080 >/dev/null 2>&1 & eventually get localhost:8000; kill $!
+        echo "== policy"
+        k create -f - >/dev/null <<'YAML'
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: only-one}
+        spec: {podSelector: {matchLabels: {app: two}}, ingress: [{from: [{podSelector: {matchLabels: {app: one}}}]}]}
+        YAML
+        is_closed() { ! get [fd00:172:30::c]:8081; }; until_true is_closed && eventually fetch one two
         echo "== reset"
         $M reset $F >/dev/null; traces | diff $D/before -
         """#
@@ -137,7 +145,7 @@ struct AddressFamilyTests {
                 1430
                 """,
                 "pods": "two\nnot masqueraded", "services": "two\none\ntwo", "ports": "two\ntwo\ntwo",
-                "through the API server": "two\ntwo", "reset": "",
+                "through the API server": "two\ntwo", "policy": "two", "reset": "",
             ]
         )
     }
