@@ -12,8 +12,7 @@ trap exit INT TERM
 ip link set lo up; ip link add up0 up type veth peer name up1; ip link set up1 up
 ip address add 192.0.2.1/24 dev up0; ip route add default via 192.0.2.2
 
-# Without the service proxy nothing else writes to nftables.
-$M up $F --detach --sample --node-name measured --skip-phases addon > $D/up 2>&1 || { tail $D/up >&2; exit 1; }
+$M up $F --detach --sample --node-name measured > $D/up 2>&1 || { tail $D/up >&2; exit 1; }
 PYTHONPATH=$(dirname "$0") python3 -B - $D ${2:-5000} ${3:-100} <<'PYTHON'
 import socket, struct, subprocess, sys, time
 from apiclient import Client
@@ -46,6 +45,7 @@ api.send_all(pod(number, "measured" if number < running else "others") for numbe
 api.send_all(address(number) for number in range(running, pods))
 while api.send("GET", "/api/v1/pods?fieldSelector=spec.nodeName=measured,status.phase=Pending")["items"]: time.sleep(0.5)
 
+# No Service changes from here on, so that every transaction is one of the policies.
 netlink = socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, 12)
 def generation():
     """The number of the last transaction of nftables (NFT_MSG_GETGEN), which costs next to nothing to ask for."""
