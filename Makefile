@@ -4,10 +4,10 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
-RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 conntrack haproxy busybox-static ca-certificates tzdata
+RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy busybox-static ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libtomlplusplus-dev pkg-config crun $(RUN_PACKAGES)
-PEERS := etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor
+PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
 # The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.

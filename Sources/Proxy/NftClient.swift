@@ -1,6 +1,10 @@
+internal import Core
+
 /// Puts tables into the kernel, each in one transaction of `nft`.
 package struct NftClient: Sendable {
     private let program: Program
+    /// The time after which `nft` is killed: one that hangs would hold up all tables of the process for good.
+    private var patience = Duration.seconds(120)
 
     /// Finds `nft`.
     package init() throws {
@@ -10,9 +14,23 @@ package struct NftClient: Sendable {
         self.program = program
     }
 
+    /// Another program stands in for `nft`.
+    init(_ program: Program, patience: Duration) {
+        self.program = program
+        self.patience = patience
+    }
+
     /// Runs a script: all of it takes effect, or nothing.
     package func apply(_ script: String) async throws {
-        try await self.program.run(["-f", "-"], input: script)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.program.run(["-f", "-"], input: script) }
+            group.addTask {
+                try await SystemWallClock().sleep(for: self.patience)
+                throw ProxyError(.programFailed, "nft: no answer within \(self.patience)")
+            }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
     }
 
     /// Takes the table with that name out of the kernel, where there is one.

@@ -36,6 +36,7 @@ package final class ServiceProxy: Sendable {
         var maps: ServiceMaps?
         var zone: String?
         var lastCheck: Instant?
+        var mayHaveFormerTable = true
     }
 
     private let configuration: ProxyConfiguration
@@ -154,6 +155,7 @@ package final class ServiceProxy: Sendable {
             do {
                 let start = self.clock.steady()
                 let didSync = try await self.sync(&kept, from: sources, servers: servers)
+                try await self.removeFormerTable(&kept)
                 self.sweep(&kept)
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
                 try self.check(&kept)
@@ -204,7 +206,6 @@ package final class ServiceProxy: Sendable {
         let duration = self.clock.steady() - start
         self.state.withLock { $0.status.didSync(in: duration, isFull: isWhole, now: self.clock.now()) }
         servers.update(maps.healthChecks)
-        if isWhole { try await self.removeFormerTable(with: kept.nft) }
         return true
     }
 
@@ -233,9 +234,13 @@ package final class ServiceProxy: Sendable {
     }
 
     /// Earlier versions kept a table of the family `ip`, whose stale rules would come before ours.
-    private func removeFormerTable(with nft: NftClient) async throws {
+    private func removeFormerTable(_ kept: inout Kept) async throws {
+        guard kept.mayHaveFormerTable else { return }
         let name = self.configuration.tableName
-        if try KernelTable.exists(NftTable(name: name, family: .ip)) { try await nft.remove(table: name, family: .ip) }
+        if try KernelTable.exists(NftTable(name: name, family: .ip)) {
+            try await kept.nft.remove(table: name, family: .ip)
+        }
+        kept.mayHaveFormerTable = false
     }
 
     private func slices(of service: ObjectKey, in sources: Sources) -> [DiscoveryV1.EndpointSlice] {

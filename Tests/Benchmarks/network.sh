@@ -6,7 +6,7 @@ export PATH=$PATH:/usr/sbin:/sbin
 M=$(realpath "$1") here=$(dirname "$(realpath "$0")")
 
 services() {
-    D=$(mktemp -d); trap 'kill -9 $(jobs -p) 2>/dev/null; rm -rf $D' EXIT; trap exit INT TERM
+    D=$(mktemp -d); trap 'rm -rf $D' EXIT; trap exit INT TERM
     mkdir -p /run/netns && mount -t tmpfs tmpfs /run/netns
     # This namespace has the API server, and stands for all pods; each proxy gets a node of its own beside it.
     ip link set lo up; ip address add 192.0.2.1/32 dev lo; ip route add local 10.240.0.0/12 dev lo

@@ -63,6 +63,16 @@ import Testing
         try await nft.remove(table: name)
     }
 
+    @Test func anNftThatHangsIsEnded() async throws {
+        let path = FileManager.default.temporaryDirectory.appending(path: "nft-\(UUID())").path
+        try "#!/bin/sh\nkill -STOP $$\n".write(toFile: path, atomically: true, encoding: .utf8)
+        defer { unlink(path) }
+        chmod(path, 0o700)
+        let nft = NftClient(Program(path: path), patience: .milliseconds(50))
+        let error = await #expect(throws: ProxyError.self) { try await nft.apply("") }
+        #expect(error?.message.hasPrefix("nft: no answer") == true)
+    }
+
     /// The service table without its hooks, written as the proxy does.
     private func sync(_ maps: inout ServiceMaps, to kernel: inout KernelTable) async throws {
         let elements = maps.takeChanges(isWhole: !kernel.isKnown)

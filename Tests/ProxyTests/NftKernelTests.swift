@@ -8,7 +8,8 @@ import Testing
 /// The rules in a real kernel: network namespaces as pods behind a bridge, real servers, real connections.
 struct NftKernelTests {
     private static let isPossible =
-        getuid() == 0 && ["/usr/sbin/nft", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
+        getuid() == 0
+        && ["/usr/sbin/nft", "/usr/sbin/conntrack", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
 
     /// The addresses of the test's network in one family.
     private struct Network {
@@ -42,7 +43,11 @@ struct NftKernelTests {
             """
     }
 
-    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: IPFamily.allCases, [true, false])
+    @Test(
+        .enabled(if: isPossible, "needs root, nft, conntrack and python3"),
+        arguments: IPFamily.allCases,
+        [true, false]
+    )
     func connectionsReachTheEndpoints(family: IPFamily, isBridgeFiltered: Bool) throws {
         var rules = ServiceRules.dualStack()
         rules.unfilteredFamilies = isBridgeFiltered ? [] : [family]
@@ -52,7 +57,9 @@ struct NftKernelTests {
         (web.nodePort, web.externalAddresses) = (30080, [net.balancer])
         var udp = web
         (udp.transport, udp.port) = (.udp, 53)
-        maps.update(web.owner, ports: [web, udp])
+        var sctp = web
+        sctp.transport = .sctp
+        maps.update(web.owner, ports: [web, udp, sctp])
         maps.set(ServicePort("empty", at: net.service(8), to: []))
         let first = Self.sync(&maps, from: &known)
         web.endpoints.removeFirst()
@@ -67,6 +74,7 @@ struct NftKernelTests {
             probe host \(cluster) 80; probe host \(node) 30080; probe p2 \(cluster) 80; probe p2 \(node) 30080
             probe out \(node) 30080; probe out \(net.balancer) 80
             probe p2 \(cluster) 53 udp; probe out \(node) 30080 udp
+            python3 $work/sctp.py \(cluster) 80
             probe host \(family == .ipv4 ? "127.0.0.1" : "::1") 30080
             probe host \(net.service(8)) 80; probe host \(cluster) 81; probe p2 \(net.service(8)) 80
             \(second)
@@ -76,12 +84,12 @@ struct NftKernelTests {
             """
         )
         let expected =
-            Array(repeating: "p2 p3", count: 8) + [family == .ipv4 ? "p2 p3" : "refused"]
+            Array(repeating: "p2 p3", count: 9) + [family == .ipv4 ? "p2 p3" : "refused"]
             + ["refused", "refused", "refused", "p3", "0"]
         #expect(output.split(separator: "\n").map(String.init) == expected)
     }
 
-    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: IPFamily.allCases)
+    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
     func clientsKeepToEndpointsAndPoliciesAreForThoseOutside(family: IPFamily) throws {
         let net = Network(family: family)
         var (maps, known) = (ServiceMaps(.dualStack()), NftTable?.none)
@@ -181,6 +189,17 @@ struct NftKernelTests {
             except ConnectionRefusedError: seen.add("refused")
             except TimeoutError: seen.add("lost")
         print(*sorted(seen))
+        PYTHON
+        cat > $work/sctp.py <<'PYTHON'
+        # Few kernels have sockets for SCTP: INIT chunks go out raw, and conntrack tells where they went.
+        import re, socket, struct, subprocess, sys
+        host, port = sys.argv[1:]
+        raw = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, socket.SOCK_RAW, 132)
+        for source in range(40000, 40032):
+            raw.sendto(struct.pack("!HHIIBBHIIHHI", source, int(port), 0, 0, 1, 0, 20, 1, 1500, 1, 1, 1), (host, 0))
+        flows = subprocess.run(["conntrack", "-L", "-p", "sctp"], capture_output=True, text=True).stdout
+        pods = re.findall("([0-9]) dst=[^ ]* sport=8080", flows)
+        print(*sorted({f"p{pod}" for pod in pods}))
         PYTHON
         probe() { $([ $1 = host ] || echo ip netns exec $1) python3 $work/probe.py "${@:2}"; }
         submit() {

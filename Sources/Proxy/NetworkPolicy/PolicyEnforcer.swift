@@ -183,7 +183,7 @@ package final class PolicyEnforcer: Sendable {
                 let versions = (state.version, sandboxes.version)
                 guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
                 try await kernel.put(self.compiler.table(for: state.inputs, attached: sandboxes.all))
-                await Self.forgetConnections(of: sandboxes.waiting)
+                self.forgetConnections(of: sandboxes.waiting)
                 self.attachments.didEnforce(sandboxes)
                 kept = versions
             }
@@ -225,11 +225,16 @@ package final class PolicyEnforcer: Sendable {
     }
 
     /// A new pod must not inherit the connections that were allowed to the last one with its address.
-    private static func forgetConnections(of addresses: [IPAddress]) async {
-        guard !addresses.isEmpty, let conntrack = Program("conntrack") else { return }
-        for address in addresses {
-            // It fails when there is no such connection, which is just as well.
-            for end in ["--orig-src", "--reply-src"] { try? await conntrack.run(["-D", end, "\(address)"]) }
+    private func forgetConnections(of addresses: [IPAddress]) {
+        let addresses = Set(addresses)
+        do {
+            for family in Set(addresses.map(\.family)) {
+                try Conntrack.delete(family) {
+                    addresses.contains($0.source.address) || addresses.contains($0.responder.address)
+                }
+            }
+        } catch {
+            self.logger.warning("failed to delete stale conntrack entries", metadata: [LogKey.error: "\(error)"])
         }
     }
 }
