@@ -157,6 +157,7 @@ struct IngressClusterTests {
     private func serve(at address: String, flags: String) throws {
         let start = """
             address=\(address); node=\(address.contains(":") ? "[\(address)]" : address); flags='\(flags)'
+            [ $node = $address ] || ip route add default via 2001:db8::2
             timeout 100 $M up $F $flags --detach --sample > $D/up 2>&1 || { cat $D/up; exit; }
             k delete deploy/hello --now >/dev/null; k delete pods --all --now >/dev/null
 
