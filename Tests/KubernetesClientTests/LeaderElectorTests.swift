@@ -6,6 +6,7 @@ import NIOCore
 import Synchronization
 import TestSupport
 import Testing
+import Wire
 
 struct LeaderElectorTests {
     /// Has no lease, takes the first one, and answers nothing from then on.
@@ -21,6 +22,33 @@ struct LeaderElectorTests {
             self.isFrozen.store(true, ordering: .relaxed)
             return APIResponse(status: 201, contentType: "application/vnd.kubernetes.protobuf", body: APIBody(lease))
         }
+    }
+
+    /// Keeps one lease; like a real connection, it takes no request from a task that is cancelled.
+    private final class LeaseServer: APITransport {
+        let lease = Mutex<ByteBuffer?>(nil)
+
+        func send(_ request: APIRequest) async throws -> APIResponse {
+            try Task.checkCancellation()
+            if let written = request.body { self.lease.withLock { $0 = written } }
+            guard let lease = self.lease.withLock({ $0 }) else { return try await FreezingServer().send(request) }
+            return APIResponse(status: 200, contentType: "application/vnd.kubernetes.protobuf", body: APIBody(lease))
+        }
+    }
+
+    @Test(.timeLimit(.minutes(1))) func aCancelledLeaderReleasesItsLease() async throws {
+        let clock = ManualWallClock()
+        let client = KubernetesClient(transport: LeaseServer())
+        let elector = LeaderElector(client: client, name: "a", identity: "b", clock: clock, logger: Logger(label: ""))
+        func holder() async throws -> String? {
+            try await client.get(CoordinationV1.Lease.self, namespace: "kube-system", name: "a").spec.holderIdentity
+        }
+        let leading = Task { try await elector.run { try await untilCancelled() } }
+        try await clock.waitForSleeper()
+        #expect(try await holder() == "b")
+        leading.cancel()
+        _ = await leading.result
+        #expect(try await holder() == "")
     }
 
     @Test(.timeLimit(.minutes(1))) func aLeaderStepsDownWhileItsRenewalHangs() async throws {
