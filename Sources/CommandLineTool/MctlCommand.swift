@@ -10,6 +10,8 @@ package struct MctlCommand: AsyncParsableCommand {
             PatchCommand.self, EditCommand.self, LabelCommand.self, AnnotateCommand.self,
             LogsCommand.self, ExecCommand.self, AttachCommand.self, PortForwardCommand.self, CopyCommand.self,
             ProxyCommand.self, DebugCommand.self, ScaleCommand.self, RolloutCommand.self, TopCommand.self,
+            AutoscaleCommand.self, CordonCommand.self, UncordonCommand.self, DrainCommand.self,
+            ClientVersionCommand.self,
         ]
     )
 
@@ -35,6 +37,7 @@ package enum BooleanFlags {
         "force", "force-conflicts", "ignore-not-found", "no-headers", "no-preserve", "now", "overwrite", "previous",
         "quiet", "recursive", "replace", "same-node", "server-side", "show-capacity", "show-kind", "show-labels",
         "show-managed-fields", "stdin", "sum", "timestamps", "tty",
+        "client", "delete-emptydir-data", "ignore-daemonsets",
     ]
 
     /// The arguments with such flags as ones without a value; what follows `--` stays as it is.

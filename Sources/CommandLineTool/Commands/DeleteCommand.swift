@@ -73,7 +73,10 @@ struct DeleteCommand: SessionCommand {
             // All of them are on their way: the slowest one decides.
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for (target, uid) in leaving {
-                    group.addTask { try await Self.awaitGone(target, uid: uid, session) }
+                    let key = ObjectKey(namespace: target.namespace ?? "", name: target.name)
+                    group.addTask {
+                        try await session.awaitGone(key, in: target.resource.groupVersionResource, uid: uid)
+                    }
                 }
                 try await group.waitForAll()
             }
@@ -167,19 +170,20 @@ struct DeleteCommand: SessionCommand {
             }
         }
     }
+}
 
+extension Session {
     /// Waits until the object is gone, or another has its name.
-    private static func awaitGone(_ target: Target, uid: String, _ session: Session) async throws {
-        let resource = target.resource.groupVersionResource
-        let selection = ListOptions(fieldSelector: "metadata.name=\(target.name)")
+    func awaitGone(_ key: ObjectKey, in resource: GroupVersionResource, uid: String) async throws {
+        let selection = ListOptions(fieldSelector: "metadata.name=\(key.name)")
         while true {
-            let list = try await session.client.list(resource, namespace: target.namespace, selection)
+            let list = try await self.client.list(resource, namespace: key.namespace.nonEmpty, selection)
             guard list.items.contains(where: { $0.objectMeta.uid == uid }) else { return }
             let options = WatchOptions(
                 fieldSelector: selection.fieldSelector,
                 resourceVersion: list.resourceVersion
             )
-            let events = try await session.client.watch(resource, namespace: target.namespace, options)
+            let events = try await self.client.watch(resource, namespace: key.namespace.nonEmpty, options)
             for try await event in events {
                 if case .deleted = event { return }
             }

@@ -1,0 +1,65 @@
+internal import ArgumentParser
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The nodes that `cordon`, `uncordon` and `drain` work on.
+struct NodeArguments: ParsableArguments {
+    @Argument(help: "NODE ...") var names: [String] = []
+    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+
+    /// Marks the nodes, and returns their names.
+    @discardableResult
+    func mark(unschedulable: Bool, for command: String, in session: Session) async throws -> [String] {
+        let nodes = try await self.nodes(for: command, in: session)
+        let patch: JSONValue = ["spec": ["unschedulable": unschedulable ? true : .null]]
+        for node in nodes {
+            let (name, isSo) = (node.metadata.name, node.spec.unschedulable == unschedulable)
+            if !isSo {
+                try await session.client.patch(CoreV1.Node.self, name: name, patchType: .merge, bytes: patch.encoded)
+            }
+            session.terminal.write("node/\(name) \(isSo ? "already " : "")\(unschedulable ? "" : "un")cordoned\n")
+        }
+        return nodes.map(\.metadata.name)
+    }
+
+    private func nodes(for command: String, in session: Session) async throws -> [CoreV1.Node] {
+        guard self.names.isEmpty != self.selector.isEmpty else {
+            let both = "cannot specify both a node name and a --selector option"
+            throw CommandError.usage(self.names.isEmpty ? "USAGE: \(command) NODE [flags]" : both, of: command)
+        }
+        guard self.selector.isEmpty else {
+            return try await session.client.list(CoreV1.Node.self, ListOptions(labelSelector: self.selector)).items
+        }
+        var nodes: [CoreV1.Node] = []
+        for name in self.names {
+            let prefix = ["node/", "nodes/", "no/"].first(where: name.hasPrefix) ?? ""
+            nodes.append(try await session.client.get(name: String(name.dropFirst(prefix.count))))
+        }
+        return nodes
+    }
+}
+
+/// `mctl cordon NODE`.
+struct CordonCommand: SessionCommand {
+    static let configuration = CommandConfiguration(commandName: "cordon", abstract: "Mark node as unschedulable.")
+
+    @OptionGroup var global: GlobalOptions
+    @OptionGroup var nodes: NodeArguments
+
+    func run(_ session: Session) async throws {
+        try await self.nodes.mark(unschedulable: true, for: "cordon", in: session)
+    }
+}
+
+/// `mctl uncordon NODE`.
+struct UncordonCommand: SessionCommand {
+    static let configuration = CommandConfiguration(commandName: "uncordon", abstract: "Mark node as schedulable.")
+
+    @OptionGroup var global: GlobalOptions
+    @OptionGroup var nodes: NodeArguments
+
+    func run(_ session: Session) async throws {
+        try await self.nodes.mark(unschedulable: false, for: "uncordon", in: session)
+    }
+}

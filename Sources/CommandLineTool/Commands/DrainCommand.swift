@@ -1,0 +1,135 @@
+internal import ArgumentParser
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// `mctl drain NODE`: cordons a node, evicts its pods within their disruption budgets, and waits until they are gone.
+struct DrainCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "drain",
+        abstract: "Drain node in preparation for maintenance."
+    )
+    private static let retrySeconds = 5
+
+    @OptionGroup var global: GlobalOptions
+    @OptionGroup var nodes: NodeArguments
+    @Flag(name: .long, help: "Continue even if there are pods that declare no controller.") var force = false
+    @Flag(name: .long, help: "Leave the pods of DaemonSets alone.") var ignoreDaemonsets = false
+    @Flag(name: .long, help: "Continue even if there are pods with emptyDir volumes.") var deleteEmptydirData = false
+    @Option(name: .long, help: "Seconds given to each pod to terminate gracefully; negative: its own.")
+    var gracePeriod: Int64 = -1
+    @Option(name: .long, help: "Selector (label query) of the pods to evict.") var podSelector = ""
+    @Option(name: .long, help: "Time to wait for each node before giving up, as 5m; 0s for ever.") var timeout = "0s"
+
+    /// A kind of pod that is evicted, or left, only if a flag says so.
+    private enum Obstacle: CaseIterable {
+        case daemonSet, localStorage, unmanaged
+
+        var refusal: String {
+            switch self {
+            case .daemonSet: "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
+            case .localStorage: "Pods with local storage (use --delete-emptydir-data to override)"
+            case .unmanaged: "Pods that declare no controller (use --force to override)"
+            }
+        }
+
+        var warning: String {
+            switch self {
+            case .daemonSet: "ignoring DaemonSet-managed Pods"
+            case .localStorage: "deleting Pods with local storage"
+            case .unmanaged: "deleting Pods that declare no controller"
+            }
+        }
+
+        func applies(to pod: CoreV1.Pod) -> Bool {
+            guard !["Succeeded", "Failed"].contains(pod.status.phase) else { return false }
+            let controller = pod.metadata.controllerReference?.kind
+            return switch self {
+            case .daemonSet: controller == "DaemonSet"
+            case .localStorage:
+                controller != "DaemonSet" && pod.spec.volumes.contains { $0.volumeSource.emptyDir != nil }
+            case .unmanaged: controller == nil
+            }
+        }
+    }
+
+    func run(_ session: Session) async throws {
+        guard let timeout = DurationText.decode(self.timeout).map(Duration.nanoseconds) else {
+            throw CommandError("invalid argument \"\(self.timeout)\" for \"--timeout\" flag: invalid duration")
+        }
+        for node in try await self.nodes.mark(unschedulable: true, for: "drain", in: session) {
+            let pods = try await self.pods(on: node, in: session)
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for pod in pods {
+                    session.terminal.write("evicting pod \(ObjectKey(pod.metadata))\n")
+                    group.addTask { [gracePeriod] in try await Self.evict(pod, seconds: gracePeriod, in: session) }
+                }
+                if timeout > .zero {
+                    group.addTask { [text = self.timeout] in
+                        try await SystemWallClock().sleep(for: timeout)
+                        throw CommandError("unable to drain node \"\(node)\": global timeout reached: \(text)")
+                    }
+                }
+                for _ in pods { try await group.next() }
+                group.cancelAll()
+            }
+            session.terminal.write("node/\(node) drained\n")
+        }
+    }
+
+    /// The pods to evict; throws if the flags do not allow all of them.
+    private func pods(on node: String, in session: Session) async throws -> [CoreV1.Pod] {
+        let options = ListOptions(labelSelector: self.podSelector, fieldSelector: "spec.nodeName=\(node)")
+        let pods = try await session.client.list(CoreV1.Pod.self, options).items.filter { !$0.isMirror }
+        let isAllowed: [Obstacle: Bool] = [
+            .daemonSet: self.ignoreDaemonsets, .localStorage: self.deleteEmptydirData, .unmanaged: self.force,
+        ]
+        var (refusals, warnings): ([String], [String]) = ([], [])
+        for obstacle in Obstacle.allCases {
+            let names = pods.filter(obstacle.applies).map { "\(ObjectKey($0.metadata))" }.joined(separator: ", ")
+            guard !names.isEmpty else { continue }
+            if isAllowed[obstacle] == true {
+                warnings.append("\(obstacle.warning): \(names)")
+            } else {
+                refusals.append("cannot delete \(obstacle.refusal): \(names)")
+            }
+        }
+        guard refusals.isEmpty else {
+            throw CommandError("unable to drain node \"\(node)\":\n" + refusals.joined(separator: "\n"))
+        }
+        if !warnings.isEmpty { session.terminal.writeError("Warning: \(warnings.joined(separator: "; "))\n") }
+        return pods.filter { !Obstacle.daemonSet.applies(to: $0) }
+    }
+
+    private static func evict(_ pod: CoreV1.Pod, seconds: Int64, in session: Session) async throws {
+        let (namespace, name, uid) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
+        // A StatefulSet's successor has the same name, on another node.
+        var options: JSONObject = ["preconditions": ["uid": .string(uid)]]
+        if seconds >= 0 { options["gracePeriodSeconds"] = .integer(seconds) }
+        let eviction: JSONValue = [
+            "apiVersion": "policy/v1", "kind": "Eviction", "metadata": ["name": .string(name)],
+            "deleteOptions": .object(options),
+        ]
+        let resource = CoreV1.Pod.resource
+        let request = APIRequest(.create, resource, namespace: namespace, name: name, subresource: "eviction")
+        while true {
+            do {
+                _ = try await session.send(eviction, request)
+                break
+            } catch let error as StatusError where error.code == 429 {
+                let doing = "error when evicting pods/\"\(name)\" -n \"\(namespace)\""
+                session.terminal.writeError(
+                    "\(doing) (will retry after \(Self.retrySeconds)s): \(error.status.message)\n"
+                )
+                try await SystemWallClock().sleep(for: .seconds(Self.retrySeconds))
+            } catch let error as StatusError
+                where error.isNotFound || error.isOfFormerObject || error.isNamespaceTerminating
+            {
+                break
+            }
+        }
+        try await session.awaitGone(ObjectKey(pod.metadata), in: resource, uid: uid)
+        session.terminal.write("pod/\(name) evicted\n")
+    }
+}
