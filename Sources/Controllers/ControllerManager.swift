@@ -196,6 +196,7 @@ package struct ControllerManager: Sendable {
 enum ControllerAccount {
     /// The accounts that are not called as their controllers are; nil: the controller manager's own identity.
     private static let names: [String: String?] = [
+        BalancerAddressController.name: "service-controller",
         CertificateApprovalController.name: "certificate-controller",
         CertificateCleaner.name: "certificate-controller",
         CertificateSigningController.name: "certificate-controller",

@@ -39,8 +39,6 @@ struct ServiceTable {
         slices: [DiscoveryV1.EndpointSlice]
     ) -> [ServicePort] {
         let (spec, family) = (service.spec, address.family)
-        // A balancer that is a proxy itself wants the connections that the node makes to it.
-        let balancerAddresses = service.status.loadBalancer.ingress.filter { $0.ipMode != "Proxy" }.map(\.ip)
         return spec.ports.compactMap { port in
             let name = port.protocol.isEmpty ? "tcp" : port.protocol.lowercased()
             guard let transport = ServicePort.TransportProtocol(rawValue: name),
@@ -54,6 +52,8 @@ struct ServiceTable {
                 nodePort: port.nodePort > 0 ? UInt16(exactly: port.nodePort) : nil,
                 endpoints: self.endpoints(of: port.name, transport: transport, family: family, slices: slices)
             )
+            // A balancer that is a proxy itself wants the connections that the node makes to it.
+            let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != "Proxy" }.map(\.ip)
             result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
             result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
                 .filter { $0.family == family && !$0.address.isMapped }

@@ -146,6 +146,17 @@ struct ServiceTableTests {
         #expect(ports.first?.externalAddresses == [.of("192.0.2.0"), .of("192.0.2.2")])
     }
 
+    @Test func aNodesAddressServesOnlyThePortsThatWereGranted() {
+        var service = self.service {
+            $0.status.conditions = [MetaV1.Condition { $0.type = BalancerAddressSource.nodes.rawValue }]
+            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "192.0.2.1" }]
+            $0.status.loadBalancer.ingress[0].ports = [CoreV1.PortStatus { ($0.port, $0.protocol) = (80, "TCP") }]
+        }
+        #expect(self.table.ports(of: service, slices: []).first?.externalAddresses == [.of("192.0.2.1")])
+        service.spec.ports[0].port = 22
+        #expect(self.table.ports(of: service, slices: []).first?.externalAddresses == [])
+    }
+
     @Test func eachFamilyHasItsOwnPortsAndEndpoints() {
         let service = self.service {
             $0.spec.clusterIPs = ["fd00:96::7", "10.96.0.7"]

@@ -14,8 +14,7 @@ enum ModuleMap {
         ["Store", "KubernetesClient"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
-            "Ingress",
-            "CloudProvider",
+            "Ingress", "CloudProvider", "Balancer",
         ],
         ["Bootstrap", "CommandLineTool"],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"],

@@ -91,6 +91,7 @@ extension Cluster {
             )
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
+        configuration.additionalControllers.append(BalancerAddressController(self.options.balancerSupply))
         if self.options.hasLocalVolumes { configuration.additionalControllers += LocalVolumeControllers.all }
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(logger, ControllerManager(configuration).run)

@@ -39,6 +39,8 @@ extension ClusterOptions {
             flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")
             flags["--skip-phases"] = self.skippedPhases.map(\.rawValue).sorted().joined(separator: ",")
         }
+        if !self.hasLoadBalancers { flags["--load-balancers"] = "false" }
+        flags["--load-balancer-pool"] = self.loadBalancerPool?.description
         if self.hasCloudProvider { flags["--cloud-provider"] = "external" }
         if !self.hasLocalVolumes { flags["--local-volumes"] = "false" }
         if !self.hasIngress { flags["--ingress"] = "false" }
@@ -66,6 +68,7 @@ extension ClusterOptions {
     var controlPlaneFlags: [String: String] {
         var names = Set(self.serverFlags.keys).union([
             "--secure-port", "--control-plane-vip", "--apiserver-cert-extra-sans", "--terminated-pod-gc-threshold",
+            "--load-balancers", "--load-balancer-pool",
         ])
         // Without a load balancer or a virtual IP, each names itself.
         if self.endpoint != self.ownEndpoint { names.insert("--control-plane-endpoint") }

@@ -85,6 +85,10 @@ package struct ClusterOptions: Hashable, Sendable {
     var isSecondNodeAddressFixed = false
     /// True if a cloud controller manager initializes the node.
     var hasCloudProvider = false
+    /// False if Services of type LoadBalancer are left to others' controllers.
+    var hasLoadBalancers = true
+    /// The addresses of load balancers; nil for the nodes' own.
+    var loadBalancerPool: AddressPool?
     /// The pod network between nodes.
     var networkBackend = PodRouter.Backend.auto
     /// The node's pod CIDRs, once the control plane has assigned them.

@@ -83,7 +83,7 @@ struct NodeComponents: Sendable {
         if self.options.endpoint != nil, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
-        return all
+        return all + self.balancerComponents
     }
 
     /// A Node that was deleted and made anew may have another pod CIDR, and another node its old one.

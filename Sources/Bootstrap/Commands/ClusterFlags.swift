@@ -88,6 +88,7 @@ struct ClusterFlags: ParsableArguments {
     var ignorePreflightErrors = ""
 
     @OptionGroup var ingress: IngressFlags
+    @OptionGroup var balancers: LoadBalancerFlags
     @OptionGroup var cloud: CloudProviderFlag
     @OptionGroup var features: FeatureGateFlags
 
@@ -120,6 +121,7 @@ struct ClusterFlags: ParsableArguments {
         options.kubeletPort = self.kubeletPort
         options.dnsPort = self.dnsPort
         options.domain = self.clusterDomain
+        try self.balancers.apply(to: &options)
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }

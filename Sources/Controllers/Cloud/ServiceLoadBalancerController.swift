@@ -12,7 +12,6 @@ package final class ServiceLoadBalancerController: Controller {
     package static let name = "service-lb-controller"
     package static let eventSource = "service-controller"
     private static let finalizer = "service.kubernetes.io/load-balancer-cleanup"
-    private static let excludeLabel = "node.kubernetes.io/exclude-from-external-load-balancers"
     private static let byType = ObjectIndex("type") { [CoreV1.Service(underlying: $0).spec.type] }
 
     private let clusterName: String
@@ -32,10 +31,7 @@ package final class ServiceLoadBalancerController: Controller {
 
     /// Nil for a node that is to get no traffic. Readiness does not count: health checks are faster.
     private static func backend(_ node: CoreV1.Node) -> CloudV1.Node? {
-        let isExcluded =
-            node.metadata.isDeleting || node.metadata.labels[Self.excludeLabel] != nil
-            || node.hasTaint("ToBeDeletedByClusterAutoscaler")
-        return isExcluded ? nil : CloudV1.Node(describing: node)
+        node.isExcludedFromLoadBalancers ? nil : CloudV1.Node(describing: node)
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {

@@ -1,0 +1,139 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Wire
+
+/// Takes part in the election of the pool's addresses, and holds and announces those that this node wins.
+///
+/// It decides on the informers' caches, which keep what they know while the API server is away.
+struct AddressSpeaker {
+    /// The time after which the kernel takes an address from a process that was killed or stopped.
+    private static let lifetimeSeconds: UInt32 = 2
+    private static let renewalInterval = Duration.milliseconds(350)
+    /// The time for which an address that the kernel refused is left to the other nodes.
+    private static let refusalTime = Duration.seconds(10)
+    private static let retryDelay = Duration.seconds(1)
+    private static let framesPerPassMax = 4096
+    private static let serviceLabel = "kubernetes.io/service-name"
+    private static let byService = ObjectIndex("service") { message in
+        let slice = DiscoveryV1.EndpointSlice(underlying: message)
+        guard !slice.endpoints.isEmpty, let name = slice.metadata.labels[Self.serviceLabel] else { return [] }
+        return ["\(slice.metadata.namespace)/\(name)/\(slice.addressType)"]
+    }
+
+    private let duty: BalancerDuty
+    private let slices: Informer<DiscoveryV1.EndpointSlice>
+    private var eligible: Set<IPAddress> = []
+    private var held: [IPAddress: (floating: FloatingAddress, renewedAt: Instant)] = [:]
+    private var refusedUntil: [IPAddress: Instant] = [:]
+
+    init(_ duty: BalancerDuty) throws {
+        self.duty = duty
+        self.slices = try duty.informers.informer(indexes: [Self.byService])
+        let name = duty.agent.nodeName
+        duty.informers.transform(InformerScope(DiscoveryV1.EndpointSlice.resource)) { message in
+            var slice = DiscoveryV1.EndpointSlice(underlying: message)
+            slice.endpoints.removeAll { $0.nodeName != name || $0.conditions.ready == false }
+            slice.metadata.managedFields = []
+            return slice.underlying
+        }
+        self.slices.onChange { old, new in
+            if old?.endpoints.isEmpty == false || new?.endpoints.isEmpty == false { duty.services.noteChange() }
+        }
+    }
+
+    /// Returns when no Service has an address from the pool, or the task is cancelled. The addresses are given up.
+    mutating func run() async {
+        var failure: String?
+        while !Task.isCancelled, !self.duty.services.all.isEmpty {
+            do {
+                try await self.takePart()
+            } catch {
+                if failure != "\(error)" { self.log("failed to use the node's link", error) }
+                failure = "\(error)"
+                try? await self.duty.agent.clock.sleep(for: Self.retryDelay)
+            }
+        }
+    }
+
+    /// One life of the link.
+    private mutating func takePart() async throws(SyscallError) {
+        let clock = self.duty.agent.clock
+        let socket = try LinkSocket(on: self.link(), receiving: AddressClaims.etherType)
+        var election = AddressElection(node: self.duty.agent.nodeName)
+        defer { self.carryOut(election.pass(eligible: [], heard: [], now: clock.steady()), by: socket) }
+        self.duty.services.noteChange()
+        repeat {
+            if self.duty.services.takeChange() {
+                let services = self.duty.services.all
+                if services.isEmpty { return }
+                self.eligible = Set(services.flatMap(self.addresses))
+            }
+            var heard: [AddressClaims] = []
+            for _ in 0..<Self.framesPerPassMax {
+                guard let frame = try socket.receive() else { break }
+                if let heartbeat = AddressClaims(frame: frame) { heard.append(heartbeat) }
+            }
+            let now = clock.steady()
+            self.refusedUntil = self.refusedUntil.filter { $0.value > now }
+            let eligible = self.eligible.subtracting(self.refusedUntil.keys)
+            self.carryOut(election.pass(eligible: eligible, heard: heard, now: now), by: socket)
+        } while (try? await clock.tick(every: AddressElection.interval)) != nil
+    }
+
+    /// The addresses of a Service that this node may hold.
+    private func addresses(of service: CoreV1.Service) -> [IPAddress] {
+        guard self.duty.node?.isExcludedFromLoadBalancers == false else { return [] }
+        let addresses = service.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) }
+        guard service.spec.externalTrafficPolicy == "Local" else { return addresses }
+        return addresses.filter { address in
+            let key = "\(service.metadata.namespace)/\(service.metadata.name)/\(address.family.rawValue)"
+            return !self.slices.list(by: Self.byService, key).isEmpty
+        }
+    }
+
+    private mutating func carryOut(_ outcome: AddressElection.Outcome, by socket: LinkSocket) {
+        for (address, former) in self.held where outcome.held[address] == nil {
+            // If this fails, the address goes at the end of its lifetime.
+            try? former.floating.release()
+            self.held[address] = nil
+            self.duty.agent.logger.info("released a load balancer's address", metadata: [LogKey.name: "\(address)"])
+        }
+        // A frame that a busy link drops is a lost heartbeat; a link that is down shows in `receive`.
+        for frame in outcome.heartbeat.frames {
+            try? socket.send(frame, etherType: AddressClaims.etherType, to: LinkSocket.broadcast)
+        }
+        // Looked up anew, since announcements name its hardware address.
+        let link = outcome.held.count > self.held.count ? try? self.link() : nil
+        let now = self.duty.agent.clock.steady()
+        for (address, isAnnounced) in outcome.held {
+            let former = self.held[address]
+            guard former.map({ now - $0.renewedAt >= Self.renewalInterval }) ?? true else { continue }
+            do {
+                let floating = try former?.floating ?? FloatingAddress(address, on: link ?? self.link())
+                try floating.hold(seconds: Self.lifetimeSeconds)
+                if isAnnounced { try? floating.announce(by: socket) }
+                self.held[address] = (floating, now)
+                guard former == nil else { continue }
+                self.duty.agent.logger.info("holding a load balancer's address", metadata: [LogKey.name: "\(address)"])
+            } catch {
+                self.refusedUntil[address] = now + Self.refusalTime
+                self.log("failed to hold a load balancer's address", "\(address): \(error)")
+            }
+        }
+    }
+
+    private func link() throws(SyscallError) -> HostLinks.Link {
+        let address = self.duty.agent.nodeAddress
+        guard let link = try HostLinks().link(withAddress: address) else {
+            throw SyscallError(call: "find the link of", object: address, errno: ErrorNumber.noEntry)
+        }
+        return link
+    }
+
+    private func log(_ message: Logger.Message, _ error: Any) {
+        self.duty.agent.logger.error(message, metadata: [LogKey.error: "\(error)"])
+    }
+}

@@ -1,0 +1,72 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The addresses that a Service gets, and the reasons why it gets no more.
+struct AddressGrant {
+    private static let problemsToldMax = 8
+
+    let service: CoreV1.Service
+    let source: BalancerAddressSource
+    var addresses: [IPAddress] = []
+    var problems: [String] = []
+
+    /// The write that has the Service's status say so; nil if it does.
+    func write(now: Instant) -> Write? {
+        var updated = self.service
+        updated.status.loadBalancer.ingress = self.addresses.map(self.ingress)
+        let former = self.service.status.conditions.first { $0.type == self.source.rawValue }
+        let condition = self.condition(after: former, now: now)
+        if condition != former {
+            updated.status.conditions.removeAll { BalancerAddressSource(rawValue: $0.type) != nil }
+            updated.status.conditions.append(condition)
+        }
+        guard updated.status != self.service.status else { return nil }
+        var write = Write.updateStatus(updated).tolerating(.notFound)
+        write.onSuccess = self.event(after: former, problems: condition.message)
+        return write
+    }
+
+    private func ingress(at address: IPAddress) -> CoreV1.LoadBalancerIngress {
+        CoreV1.LoadBalancerIngress {
+            ($0.ip, $0.ipMode) = (address.description, "VIP")
+            guard self.source == .nodes else { return }
+            $0.ports = self.service.spec.ports.map { port in
+                CoreV1.PortStatus { ($0.port, $0.protocol) = (port.port, port.protocol) }
+            }
+        }
+    }
+
+    private func condition(after former: MetaV1.Condition?, now: Instant) -> MetaV1.Condition {
+        let status = self.addresses.isEmpty ? "False" : "True"
+        let untold = self.problems.count - Self.problemsToldMax
+        let problems = self.problems.prefix(Self.problemsToldMax) + (untold > 0 ? ["and \(untold) more"] : [])
+        var condition = former ?? MetaV1.Condition { $0.type = self.source.rawValue }
+        if condition.status != status { condition.lastTransitionTime = MetaV1.Time(now) }
+        condition.status = status
+        condition.reason = !self.addresses.isEmpty ? "Assigned" : problems.isEmpty ? "Pending" : "Unavailable"
+        condition.message = problems.joined(separator: "; ")
+        return condition
+    }
+
+    /// In the words of Kubernetes' service controller.
+    private func event(after former: MetaV1.Condition?, problems: String) -> EventNote? {
+        func note(_ reason: String, _ message: String) -> EventNote {
+            EventNote(
+                object: self.service,
+                type: problems.isEmpty ? .normal : .warning,
+                reason: reason,
+                message: message
+            )
+        }
+        guard problems.isEmpty else {
+            let message = "Error syncing load balancer: \(problems)"
+            return problems == former?.message ? nil : note("SyncLoadBalancerFailed", message)
+        }
+        if self.addresses.isEmpty { return note("EnsuringLoadBalancer", "Ensuring load balancer") }
+        return former?.status == "True" && self.source == .nodes
+            ? note("UpdatedLoadBalancer", "Updated load balancer with new hosts")
+            : note("EnsuredLoadBalancer", "Ensured load balancer")
+    }
+}

@@ -1,0 +1,25 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The facts about a Node that load balancers' addresses depend on.
+struct BalancerNode: Equatable, Sendable {
+    let name: String
+    /// True if the node is ready and not excluded.
+    let isServing: Bool
+    /// Its external addresses, then its internal ones.
+    let addresses: [IPAddress]
+    /// See `Node.balancerPorts`.
+    let ports: [String: Bool]
+
+    init(_ node: CoreV1.Node) {
+        self.name = node.metadata.name
+        self.isServing =
+            !node.isExcludedFromLoadBalancers
+            && node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        self.addresses = ["ExternalIP", "InternalIP"].flatMap { type in
+            node.status.addresses.filter { $0.type == type }.compactMap { IPAddress($0.address) }
+        }
+        self.ports = node.balancerPorts
+    }
+}

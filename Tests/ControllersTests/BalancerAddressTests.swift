@@ -1,0 +1,151 @@
+import Controllers
+import Core
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Wire
+
+/// The controller of Martlet's own load balancers.
+struct BalancerAddressTests {
+    private var cluster = Simulation([BalancerAddressController(.nodes)])
+
+    /// Starts the controller anew on the same Services.
+    private mutating func restart(_ supply: BalancerAddressController.Supply) {
+        let services = self.cluster.world.list(CoreV1.Service.self)
+        self.cluster = Simulation([BalancerAddressController(supply)])
+        for service in services { self.cluster.create(service) }
+    }
+
+    private mutating func use(pool: String...) throws { self.restart(.pool(try #require(AddressPool(pool)))) }
+
+    private mutating func addNode(_ number: Int, ports: [String: Bool]) {
+        self.cluster.create(
+            CoreV1.Node {
+                $0.metadata.name = "n\(number)"
+                $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", "True") }]
+                $0.status.addresses = ["192.0.2.\(number)", "2001:db8::\(number)"].map { address in
+                    CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }
+                }
+                $0.balancerPorts = ports
+            }
+        )
+    }
+
+    private mutating func add(_ name: String, port: Int32 = 80, _ change: (inout CoreV1.Service) -> Void = { _ in }) {
+        var service = CoreV1.Service {
+            ($0.metadata.namespace, $0.metadata.name) = ("default", name)
+            ($0.spec.type, $0.spec.ipFamilies) = ("LoadBalancer", ["IPv4"])
+            $0.spec.ports = [CoreV1.ServicePort { ($0.protocol, $0.port) = ("TCP", port) }]
+        }
+        change(&service)
+        self.cluster.advance(by: .seconds(1))
+        self.cluster.create(service)
+        self.cluster.settle()
+    }
+
+    private static func key(_ name: String) -> ObjectKey { ObjectKey(namespace: "default", name: name) }
+
+    /// A Service's addresses, then its condition's message.
+    private mutating func state(_ name: String) -> String {
+        self.cluster.settle()
+        guard let status = self.cluster.world.get(CoreV1.Service.self, Self.key(name))?.status else { return "gone" }
+        let words = status.loadBalancer.ingress.map(\.ip) + status.conditions.map(\.message)
+        return words.filter { !$0.isEmpty }.joined(separator: " ")
+    }
+
+    @Test mutating func onlyNodesThatSayAPortIsFreeAreListed() {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.addNode(2, ports: ["80/TCP": false])
+        self.addNode(3, ports: [:])
+        self.add("web") { $0.spec.ipFamilies = ["IPv6", "IPv4"] }
+        #expect(self.state("web") == "2001:db8::1 192.0.2.1 port 80/TCP is in use on node n2")
+        self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n3")) { $0.balancerPorts = ["80/TCP": true] }
+        self.cluster.change(CoreV1.Node.self, ObjectKey(name: "n1")) {
+            $0.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
+        }
+        #expect(self.state("web") == "2001:db8::3 192.0.2.3 port 80/TCP is in use on node n2")
+        let told = "SyncLoadBalancerFailed: Error syncing load balancer: port 80/TCP is in use on node n2"
+        #expect(self.cluster.events == [told])
+    }
+
+    @Test mutating func aPortStaysWithItsServiceAndYieldsToNodePortsAndHostPorts() {
+        self.addNode(1, ports: ["80/TCP": true, "81/TCP": true, "30000/TCP": true])
+        self.add("old", port: 81)
+        self.add("web")
+        self.cluster.change(CoreV1.Service.self, Self.key("old")) { $0.spec.ports[0].port = 80 }
+        #expect(
+            [self.state("old"), self.state("web")] == ["port 80/TCP is in use by service default/web", "192.0.2.1"]
+        )
+        self.cluster.delete(CoreV1.Service.resource, Self.key("web"))
+        #expect(self.state("old") == "192.0.2.1")
+        self.add("high", port: 30000)
+        self.add("plain") { ($0.spec.type, $0.spec.ports[0].nodePort) = ("NodePort", 30000) }
+        #expect(self.state("high") == "port 30000/TCP is in use by service default/plain as a node port")
+        let port = CoreV1.ContainerPort { ($0.hostPort, $0.protocol) = (80, "TCP") }
+        self.cluster.create(
+            CoreV1.Pod {
+                ($0.metadata.namespace, $0.metadata.name, $0.spec.nodeName) = ("default", "edge", "n1")
+                $0.spec.containers = [CoreV1.Container { $0.ports = [port] }]
+            }
+        )
+        #expect(self.state("old") == "port 80/TCP is in use on node n1 by pod default/edge")
+    }
+
+    @Test mutating func theLocalPolicyListsNodesWithAReadyEndpoint() {
+        for number in 1...3 { self.addNode(number, ports: ["80/TCP": true]) }
+        self.add("web") { $0.spec.externalTrafficPolicy = "Local" }
+        #expect(self.state("web") == "")
+        self.cluster.create(
+            DiscoveryV1.EndpointSlice {
+                ($0.metadata.namespace, $0.metadata.labels) = ("default", ["kubernetes.io/service-name": "web"])
+                $0.endpoints = ["n1", "n2"].map { node in
+                    DiscoveryV1.Endpoint { ($0.nodeName, $0.conditions.ready) = (node, node == "n2") }
+                }
+            }
+        )
+        #expect(self.state("web") == "192.0.2.2")
+    }
+
+    @Test mutating func aPoolIsUsedUpAndItsAllocationOutlivesARestart() throws {
+        try self.use(pool: "192.0.2.1-192.0.2.3", "2001:db8:1::8/125")
+        self.addNode(1, ports: [:])
+        self.add("z") { $0.spec.ipFamilies = ["IPv4", "IPv6"] }
+        self.add("y")
+        self.add("x")
+        let expected = ["192.0.2.2 2001:db8:1::8", "192.0.2.3", "the pool has no free IPv4 address"]
+        #expect([self.state("z"), self.state("y"), self.state("x")] == expected)
+        try self.use(pool: "192.0.2.2/31", "2001:db8:1::/64")
+        #expect([self.state("z"), self.state("y"), self.state("x")] == expected)
+        #expect(self.cluster.events == [])
+        self.cluster.change(CoreV1.Service.self, Self.key("y")) { $0.spec.type = "ClusterIP" }
+        #expect([self.state("y"), self.state("x")] == ["", "192.0.2.3"])
+        self.restart(.off)
+        #expect([self.state("z"), self.state("x")] == ["", ""])
+    }
+
+    @Test(arguments: [
+        ("192.0.2.9", "192.0.2.9"),
+        ("192.0.2.8", "spec.loadBalancerIP: 192.0.2.8 is in use by service default/first"),
+        ("192.0.2.7", "spec.loadBalancerIP: 192.0.2.7 is not in the pool 192.0.2.8-192.0.2.11"),
+        ("2001:db8::1", "spec.loadBalancerIP: 2001:db8::1 is not of the Service's IP families"),
+        ("here", "spec.loadBalancerIP: here is not an IP address"),
+    ])
+    mutating func aWishIsGrantedOrExplained(wish: String, state: String) throws {
+        try self.use(pool: "192.0.2.8/30")
+        self.add("first")
+        self.add("web") { $0.spec.loadBalancerIP = wish }
+        #expect([self.state("first"), self.state("web")] == ["192.0.2.8", state])
+    }
+
+    @Test mutating func aServiceOfAnotherClassIsLeftAloneAndKeepsItsAddress() throws {
+        try self.use(pool: "192.0.2.8/30")
+        self.add("theirs") {
+            $0.spec.loadBalancerClass = "example.org/other"
+            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "192.0.2.8" }]
+        }
+        self.add("waiting") { $0.spec.loadBalancerClass = "example.org/other" }
+        self.add("web")
+        #expect([self.state("theirs"), self.state("waiting"), self.state("web")] == ["192.0.2.8", "", "192.0.2.9"])
+        #expect(self.cluster.events == ["EnsuredLoadBalancer: Ensured load balancer"])
+    }
+}
