@@ -98,7 +98,9 @@ struct NetworkPolicyTests {
                 admin BaselineAdmin other '' | grep -o 'its name is default'
                 admin Admin wide 'priority: 2, egress: [{action: Deny, to: [{networks: [x]}]}]' | grep -o 'type cidr'
                 admin Admin first 'priority: 0, ingress: [{action: Allow, from: [{namespaces: {matchLabels: {/: a}}}]}]'
-                event() { k get events --field-selector reason=InvalidPolicy -o jsonpath='{.items[0].message}' | grep spec; }
+                event() {
+                    k get events --field-selector reason=InvalidPolicy -o jsonpath='{.items[0].message}' | grep spec
+                }
                 eventually event
                 echo "== deleted"
                 k delete anp,banp,networkpolicies --all >/dev/null

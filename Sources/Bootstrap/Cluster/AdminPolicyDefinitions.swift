@@ -2,8 +2,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The CustomResourceDefinitions of `policy.networking.k8s.io/v1alpha1` (`--admin-network-policy`). They have the fields
-/// of the Network Policy API's, which may take their place, but for the peer `domainNames`, which is not enforced.
+/// The CustomResourceDefinitions of `policy.networking.k8s.io/v1alpha1` (`--admin-network-policy`). They have the
+/// fields of the Network Policy API's, which may take their place, but for the peer `domainNames`, which is not
+/// enforced.
 enum AdminPolicyDefinitions {
     /// Makes what is missing, and changes nothing that is there.
     static func install(_ client: KubernetesClient) async throws {

@@ -116,7 +116,8 @@ struct PolicyCompilerTests {
         ("{action: Deny, to: [{nodes: {}}]}", "accept accept"),
         ("{action: Deny, to: [{namespaces: {}}], ports: [{namedPort: dns}]}", "accept drop"),
         (
-            "{action: Allow, to: [{namespaces: {}}], ports: [{portNumber: {port: 53}}]}, {action: Deny, to: [{networks: [0.0.0.0/0]}]}",
+            "{action: Allow, to: [{namespaces: {}}], ports: [{portNumber: {port: 53}}]}, "
+                + "{action: Deny, to: [{networks: [0.0.0.0/0]}]}",
             "accept drop"
         ),
     ])
