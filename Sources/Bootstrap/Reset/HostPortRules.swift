@@ -13,11 +13,13 @@ enum HostPortRules {
 
     /// Removes the chains where no port is left in them, and the tables that are empty then.
     static func remove() async throws {
+        var hadChains = false
         for family in ["ip", "ip6"] {
             // No such chain: no host port was ever asked for. Rules in it: another runtime's ports are open.
             guard let content = await Self.run("nft", ["list", "chain", family, "nat", "CNI-HOSTPORT-DNAT"]),
                 !content.contains("jump")
             else { continue }
+            hadChains = true
             let iptables = family == "ip" ? "iptables" : "ip6tables"
             for place in ["PREROUTING", "OUTPUT"] {
                 let rule = ["-D", place, "-m", "addrtype", "--dst-type", "LOCAL", "-j", "CNI-HOSTPORT-DNAT"]
@@ -29,6 +31,9 @@ enum HostPortRules {
                 _ = await Self.run(iptables, ["-w", "-t", "nat", "-F", chain])
                 _ = await Self.run(iptables, ["-w", "-t", "nat", "-X", chain])
             }
+        }
+        // The plugin leaves an empty table also in a family in which it had no port.
+        for family in ["ip", "ip6"] where hadChains {
             if let table = await Self.run("nft", ["-s", "list", "table", family, "nat"]), Self.isEmpty(table) {
                 _ = await Self.run("nft", ["delete", "table", family, "nat"])
             }
