@@ -2,8 +2,8 @@ package import Core
 internal import Glibc
 
 extension IPAddress {
-    /// The source address of packets to this one; nil without a route. Of IPv6 a lasting one is preferred to a temporary
-    /// one (RFC 5014).
+    /// The source address of packets to this one; nil without a route. Of IPv6 a lasting one is preferred to a
+    /// temporary one (RFC 5014).
     ///
     /// A datagram socket that is connected has an address of its own, and nothing is sent.
     package var localSource: IPAddress? {
