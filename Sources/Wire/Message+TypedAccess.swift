@@ -1,8 +1,15 @@
 /// Typed access to fields by number: what the properties of the generated views are made of.
+///
+/// Other modules call these unspecialized, on every hot path. So they use no key path, which generic code builds anew at
+/// each call, and no `map` or `flatMap`, each of which looks up type metadata.
 extension Message {
     /// A field whose zero value means the same as its absence.
     package subscript<T: FieldValue>(number: Int) -> T {
-        get { self[number].flatMap { T($0) } ?? T.zero }
+        @specialized(where T == String) @specialized(where T == Bool)
+        get {
+            guard let value = self[number], let typed = T(value) else { return T.zero }
+            return typed
+        }
         set {
             let value = newValue.fieldValue
             self[number] = value.isZero && !self.keepsEmptyMessage(number) ? nil : value
@@ -11,24 +18,41 @@ extension Message {
 
     /// A field whose presence counts.
     package subscript<T: FieldValue>(optional number: Int) -> T? {
-        get { self[number].flatMap { T($0) } }
+        get {
+            guard let value = self[number] else { return nil }
+            return T(value)
+        }
         set { self[number] = newValue?.fieldValue }
     }
 
     package subscript<T: FieldValue>(list number: Int) -> [T] {
+        @specialized(where T == String)
         get {
             guard case .list(let values) = self[number] else { return [] }
-            return values.compactMap { T($0) }
+            var list: [T] = []
+            list.reserveCapacity(values.count)
+            for value in values {
+                if let typed = T(value) { list.append(typed) }
+            }
+            return list
         }
-        set { self[number] = newValue.isEmpty ? nil : .list(newValue.map(\.fieldValue)) }
+        @specialized(where T == String)
+        set {
+            var values: [Value] = []
+            values.reserveCapacity(newValue.count)
+            for index in 0..<newValue.count { values.append(newValue[index].fieldValue) }
+            self[number] = values.isEmpty ? nil : .list(values)
+        }
     }
 
     package subscript<T: FieldValue>(map number: Int) -> [String: T] {
+        @specialized(where T == String)
         get {
             guard case .map(let values) = self[number] else { return [:] }
             return values.compactMapValues { T($0) }
         }
-        set { self[number] = newValue.isEmpty ? nil : .map(newValue.mapValues(\.fieldValue)) }
+        @specialized(where T == String)
+        set { self[number] = newValue.isEmpty ? nil : .map(newValue.mapValues { $0.fieldValue }) }
     }
 
     /// Protocols without JSON rules (CRI, etcd, containerd) tell an empty message from none.
