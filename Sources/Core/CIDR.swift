@@ -27,12 +27,6 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         self = range
     }
 
-    /// Reads an IPv4 range that has no host bits set.
-    package init?(ipv4Network text: String) {
-        guard let range = Self(text), range.address.isIPv4, range == range.masked else { return nil }
-        self = range
-    }
-
     /// Reads a range of either family that has no host bits set and is not IPv4-mapped.
     package init?(network text: String) {
         guard let range = Self(text), !range.address.isMapped, range == range.masked else { return nil }

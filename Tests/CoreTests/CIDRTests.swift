@@ -16,9 +16,9 @@ struct CIDRTests {
         #expect(CIDR(text) == nil)
     }
 
-    @Test(arguments: ["", "10.0.0.0", "10.0.0.1/24", "10.0.0.0/33", "10.0.0/8", "300.0.0.0/8", "10.0.0.0/-1", "::/0"])
-    func otherTextIsNoIPv4Network(text: String) {
-        #expect(CIDR(ipv4Network: text) == nil)
+    @Test(arguments: ["", "10.0.0.0", "10.0.0.1/24", "10.0.0.0/33", "10.0.0/8", "300.0.0.0/8", "10.0.0.0/-1", "::1/0"])
+    func otherTextIsNoNetwork(text: String) {
+        #expect(CIDR(network: text) == nil)
     }
 
     @Test(arguments: [("::/0", true), ("::/00", false), ("10.0.0.1/8", true), ("10.0.0.1/08", false)])
@@ -54,7 +54,7 @@ struct CIDRTests {
     }
 
     @Test func subnetsAreNumbered() throws {
-        let pods = try #require(CIDR(ipv4Network: "10.244.0.0/16"))
+        let pods = try #require(CIDR(network: "10.244.0.0/16"))
         #expect(pods.subnet(at: 2, prefixLength: 24)?.description == "10.244.2.0/24")
         #expect(pods.subnet(at: 256, prefixLength: 24) == nil)
         #expect(pods.subnet(at: 0, prefixLength: 15) == nil)
