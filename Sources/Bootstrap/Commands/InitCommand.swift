@@ -90,14 +90,7 @@ struct InitCommand: AsyncParsableCommand {
         guard ProcessLock.holder(path: layout.pidFile) == nil else {
             throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
         }
-        let earlier = Files.exists(layout.store) ? DirectoryMarker.read(in: options.dataDirectory)?.flags : nil
-        for name in ["--node-name", "--pod-cidr", "--service-cidr", "--cluster-domain"] {
-            guard let value = earlier?[name], value != options.flags[name] else { continue }
-            throw BootstrapError(
-                .badOption,
-                "the cluster on this machine was made with \(name) \(value): add that flag"
-            )
-        }
+        try options.checkUnchanged(["--node-name", "--pod-cidr", "--service-cidr", "--cluster-domain"])
         try options.checkIsOnNetwork()
         for range in options.podRanges where range.prefixLength >= range.nodeMaskSize {
             let share = range.family == .ipv4 ? 24 : 120

@@ -48,3 +48,19 @@ struct DirectoryMarker: Equatable, Sendable {
         }
     }
 }
+
+extension ClusterOptions {
+    /// Throws if the data directory holds a cluster that was made with another value of one of these flags.
+    func checkUnchanged(_ names: [String]) throws {
+        guard Files.exists(ClusterLayout(self).store), let marker = DirectoryMarker.read(in: self.dataDirectory) else {
+            return
+        }
+        for name in names {
+            guard let value = marker.flags[name], value != self.flags[name] else { continue }
+            throw BootstrapError(
+                .badOption,
+                "the cluster on this machine was made with \(name) \(value): add that flag"
+            )
+        }
+    }
+}

@@ -54,10 +54,7 @@ struct Preflight {
         try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
         _ = try SchedulerSettings(self.options)
         // Services, certificates and running pods have addresses of the old range.
-        let range = DirectoryMarker.read(in: self.options.dataDirectory)?.flags["--service-cidr"]
-        if let range, range != self.options.flags["--service-cidr"], Files.exists(ClusterLayout(self.options).store) {
-            throw BootstrapError(.badOption, "this cluster was made with --service-cidr \(range): add that flag")
-        }
+        try self.options.checkUnchanged(["--service-cidr"])
     }
 
     /// The checks of a machine that is about to become a node of several; a later start does without them.

@@ -65,6 +65,18 @@ struct PreflightTests {
         )
     }
 
+    @Test func anExistingClusterKeepsItsServiceRange() throws {
+        var options = try Self.options()
+        options.dataDirectory = "/tmp/martlet-test-\(UInt32.random(in: 0...UInt32.max))"
+        try Files.makeDirectories(ClusterLayout(options).store)
+        defer { try? Files.removeTree(options.dataDirectory) }
+        try DirectoryMarker(wasMade: true, flags: options.flags).write(in: options.dataDirectory)
+        try options.checkUnchanged(["--service-cidr"])
+        options.serviceRange = try #require(CIDR("10.32.0.0/16"))
+        let error = #expect(throws: BootstrapError.self) { try options.checkUnchanged(["--service-cidr"]) }
+        #expect(error.map { "\($0)" }?.contains("made with --service-cidr 10.96.0.0/12") == true)
+    }
+
     @Test func aFlagThatIsLeftOutAtItsDefaultIsComparedToo() {
         let (plain, more) = (["--dns-port": "1"], ["--dns-port": "1", "--local-volumes": "false"])
         let arguments = ["up", "--local-volumes"]
