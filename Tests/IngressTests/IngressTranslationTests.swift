@@ -72,6 +72,24 @@ struct IngressTranslationTests {
         #expect(outcome.table.ports.flatMap(\.rules).map(\.path.text) == ["", "/gone", "/fine"])
     }
 
+    @Test func aLoadBalancerKeepsItsPort() throws {
+        var scene = try Scene()
+        try scene.add(
+            CoreV1.Service.self,
+            """
+            {metadata: {name: nginx, namespace: other}, spec: {ports: [{port: 80, protocol: TCP}]},
+                status: {conditions: [{type: martlet.io/NodeAddresses}],
+                    loadBalancer: {ingress: [{ip: 192.0.2.1, ports: [{port: 80, protocol: TCP}]}]}}}
+            """
+        )
+        try scene.ingress("web", self.root)
+        try scene.gateway("edge", "{name: http, port: 80, protocol: HTTP}")
+        let outcome = scene.translate()
+        #expect(outcome.table.ports.isEmpty)
+        #expect(outcome.problems["web"] == ["PortUnavailable spec"])
+        #expect(outcome.statuses["edge"]?.text.contains("port 80 is the LoadBalancer other/nginx's") == true)
+    }
+
     @Test func anIngressCannotUseUpTheTable() throws {
         var scene = try Scene()
         let rules = (0..<TableBuilder.rulesPerObjectMax).map { "{host: h\($0).test}" }

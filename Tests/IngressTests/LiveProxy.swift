@@ -8,8 +8,8 @@ import Testing
 
 /// The real HAProxy under our driver, a second one as the pods behind it, and curl before it.
 ///
-/// A pod answers with its name, the request's path and its `x-seen` fields, and with the fields `x-host`, `x-from` and
-/// `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
+/// A pod answers with its name, the request's path and its `x-seen` fields, and with the fields `x-host`, `x-from`,
+/// `x-real` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
 struct LiveProxy {
     static let isPossible = getuid() == 0 && HAProxyProcess.program != nil && Files.exists("/usr/bin/curl")
     static let hasIPv6 = Files.line("/proc/net/if_inet6")?.contains(" lo") == true
@@ -71,7 +71,7 @@ struct LiveProxy {
               http-request set-var(proc.\(name)) var(proc.\(name),0),add(txn.size)
               \(answer) %[var(proc.\(name))] if { path /count }
               \(answer) "\(name) %[pathq] %[req.fhdr(x-seen,1)] %[req.fhdr(x-seen,2)]" \
-                hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] \
+                hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
                 hdr x-from "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[dst]"
 
             """

@@ -90,6 +90,30 @@ struct RoutingTests {
         }
     }
 
+    @Test func noSpellingOfAPathGetsAroundItsGuard() async throws {
+        try await LiveProxy.run { proxy in
+            func add(_ name: String, _ path: String, _ nginx: [String: String]) throws {
+                let rule = Scene.rule("web.test", Scene.path(path, "ImplementationSpecific", to: "a"))
+                try proxy.scene.ingress(name, nginx: nginx, "rules: [\(rule)]")
+            }
+            try add("open", "/", [:])
+            try add("admin", "/admin/.*", ["whitelist-source-range": "10.0.0.0/8"])
+            try add("expression", "/ops/v[0-9]+", ["auth-type": "basic"])
+            try add("snippet", "/private", ["configuration-snippet": "deny all;"])
+            try add("strip", "/app/(.*)", ["rewrite-target": "/base/$1"])
+            try await proxy.apply()
+            for (path, answer) in [
+                "/admin/x": "403", "//admin/x": "403", "/./admin": "403", "/x/../admin": "403", "/%61dmin": "403",
+                "/x/%2e%2e/admin": "403", "/x%2F..%2fadmin": "403", "/admin%2fx": "403", "/../admin": "403",
+                "/ops/v1": "503", "/private": "503", "/a%2Fb//c?d=%2f": "a /a%2Fb//c?d=%2f", "/admin/../x": "a /x",
+                "//app/x?y": "a /base/x?y", "/app/../app/x": "a /base/x",
+            ] {
+                #expect(try proxy.get("web.test" + path, "--path-as-is") == answer, "\(path)")
+            }
+            #expect(try proxy.get("web.test", "-H", "X-Real-IP: 10.0.0.1", write: "%header{x-real}") == "127.0.0.1")
+        }
+    }
+
     @Test func certificatesGoBySNIAndChangeLive() async throws {
         try await LiveProxy.run { proxy in
             for name in ["one", "wild"] { proxy.scene.secret(name, try Scene.keyPair(name)) }

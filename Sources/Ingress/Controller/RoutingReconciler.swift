@@ -54,7 +54,7 @@ struct RoutingReconciler {
         }
         informers.watch(CoreV1.Namespace.self, ringing: bell) { $1.metadata.labels = $0.metadata.labels }
         informers.watch(CoreV1.Service.self, ringing: bell) {
-            ($1.spec.type, $1.spec.ports) = ($0.spec.type, $0.spec.ports)
+            ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
         }
         informers.watch(CoreV1.Secret.self, ringing: bell) { secret, kept in
             let isPart =

@@ -34,6 +34,7 @@ struct GatewayListener {
         self.host = HostPattern(gateway: field["hostname"].string ?? "")
         do throws(FieldProblem) {
             try self.readKinds()
+            if let conflict = builder.conflict(onPort: self.port, at: field["port"].path) { throw conflict }
             try self.checkPort(builder.ports)
             if self.terminates { try self.readCertificates(of: gateway, in: documents, builder: &builder) }
         } catch {

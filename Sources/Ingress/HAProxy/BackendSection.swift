@@ -51,9 +51,10 @@ struct BackendSection: Hashable, Sendable {
         case .replacePath(let path):
             return ["http-request set-path " + HAProxyText.literal(HAProxyText.path(path.isEmpty ? "/" : path))]
         case .replacePrefix(let old, let new):
-            let length = HAProxyText.path(old).utf8.count
-            guard !new.isEmpty else { return ["http-request set-path /%[path,bytes(\(length + 1))]"] }
-            return ["http-request set-path \(HAProxyText.literal(HAProxyText.path(new)))%[path,bytes(\(length))]"]
+            // The prefix is known to stand only in the path as it was matched.
+            let length = HAProxyText.path(old).utf8.count + (new.isEmpty ? 1 : 0)
+            let start = new.isEmpty ? "/" : HAProxyText.literal(HAProxyText.path(new))
+            return ["http-request set-path \(start)%[var(txn.path),bytes(\(length))]"]
         case .mirror(let service, let numerator, let denominator):
             let chance = numerator < denominator ? " if { rand(\(denominator)) -m int lt \(numerator) }" : ""
             return ["http-request wait-for-body time 1s", "http-request lua.mirror \(mirror(service))\(chance)"]

@@ -59,6 +59,8 @@ struct HAProxyConfiguration: Sendable {
         let lines = [
             "description table\(self.digest)", "default-path config", "chroot \(directory)/\(Self.jail)",
             "user haproxy", "group haproxy",
+            // For `normalize-uri`.
+            "expose-experimental-directives",
             // With SO_REUSEPORT a Gateway could take a share of another program's connections.
             "noreuseport", "fd-hard-limit 100000",
             // Former workers finish their connections, within limits.
@@ -101,12 +103,14 @@ struct HAProxyConfiguration: Sendable {
         }
         guard !port.isTLS || !certificates.isEmpty else { return }
         let options = port.isTLS ? self.tlsOptions(certificates, port: port.number, keyPairs: keyPairs) : ""
-        let request = [
-            "set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower", "set-var(txn.path) path",
-            // Nobody before us is trusted to name the client.
-            "set-header x-forwarded-for %[src]", "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
-            "del-header x-forwarded-host", "del-header forwarded",
-        ]
+        let request =
+            ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"] + Self.pathNormalization + [
+                // Nobody before us is trusted to name the client.
+                "set-header x-forwarded-for %[src]", "set-header x-real-ip %[src]",
+                "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
+                "set-header x-forwarded-port \(port.number)", "set-header x-forwarded-host %[req.fhdr(host)]",
+                "del-header forwarded",
+            ]
         let matcher = RuleMatcher(directive: "http-request", name: "http-\(port.number)")
         self.add(
             "frontend \(matcher.name)",
@@ -115,6 +119,21 @@ struct HAProxyConfiguration: Sendable {
                 + ["default_backend \(self.backend(for: RoutingAction(target: .status(404))))"]
         )
     }
+
+    /// Sets `txn.path`, by which rules match, so that no other spelling of a path gets around the rule that guards it.
+    ///
+    /// The backend gets the path in the normal form of RFC 3986 §6.2.2. Repeated and encoded slashes count as one slash
+    /// for matching alone, as in nginx: some backends tell them apart. Most paths have nothing to normalize.
+    private static let pathNormalization: [String] = {
+        let dots = ["normalize-uri path-strip-dot", "normalize-uri path-strip-dotdot full"]
+        let steps =
+            ["normalize-uri percent-decode-unreserved"] + dots
+            + ["set-var(txn.sent) path", "set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase"]
+            + ["normalize-uri path-merge-slashes"] + dots
+        return ["set-var(txn.sent) path if { path -m sub // /. % }"]
+            + steps.map { "\($0) if { var(txn.sent) -m found }" }
+            + ["set-var(txn.path) path", "set-path %[var(txn.sent)] if { var(txn.sent) -m found }"]
+    }()
 
     /// Stands for the port's own TLS frontend among the rules for passthrough.
     private static let termination = RoutingAction(target: .status(0))

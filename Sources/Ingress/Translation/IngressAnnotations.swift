@@ -10,14 +10,21 @@ struct IngressAnnotations {
         var overrides: [(condition: RoutingRule.Condition, isCanary: Bool)] = []
     }
 
-    private static let prefixes = ["nginx.ingress.kubernetes.io", "haproxy.org", "ingress.kubernetes.io"]
+    private static let prefixes = [
+        "nginx.ingress.kubernetes.io", "haproxy.org", "haproxy-ingress.github.io", "ingress.kubernetes.io",
+        "traefik.ingress.kubernetes.io",
+    ]
     /// Other names for ingress-nginx's.
     private static let synonyms = [
         "allowlist-source-range": "whitelist-source-range", "allow-list": "whitelist-source-range",
         "whitelist": "whitelist-source-range", "timeout-server": "proxy-read-timeout",
     ]
     /// Without these an Ingress would be open to more clients than its author means it to be.
-    private static let guards = ["auth-", "denylist-", "deny-list", "blacklist", "client-ca"]
+    private static let guards = [
+        "auth-", "denylist-", "deny-list", "blacklist", "client-ca", "oauth", "router.middlewares",
+    ]
+    /// The same for the words of a snippet of another proxy's configuration.
+    private static let guardingDirectives = ["deny", "auth", "return 40"]
 
     private(set) var rewriteTarget: String?
     private(set) var scheme: ServiceBackend.Scheme?
@@ -33,6 +40,9 @@ struct IngressAnnotations {
     /// True if its requests are refused, because it asks for a protection that it cannot get.
     private(set) var isClosed = false
     private(set) var problems: [FieldProblem] = []
+
+    /// True if not every client is meant to get through.
+    var isGuarded: Bool { self.isClosed || !self.sources.isEmpty }
 
     init(_ annotations: [String: String]) {
         var (canary, isCanary) = (Canary(), false)
@@ -98,7 +108,8 @@ struct IngressAnnotations {
             }
         // There is no limit on bodies, and none is buffered.
         case "proxy-body-size", "proxy-buffering", "proxy-request-buffering": break
-        case _ where Self.guards.contains(where: name.hasPrefix):
+        case _ where Self.guards.contains(where: name.hasPrefix),
+            _ where name.hasSuffix("-snippet") && Self.guardingDirectives.contains(where: value.contains):
             self.isClosed = true
             throw .unsupported(field, "is not understood, so that all requests get 503")
         default: throw .unsupported(field, "is not understood, and has no effect")

@@ -5,8 +5,16 @@ internal import Wire
 ///
 /// No regular expression reaches HAProxy, where one could cost every request of the cluster its time.
 enum IngressPath {
-    /// The end of the expression by which ingress-nginx's users strip a prefix, with `$2` as the rest.
-    private static let strippingSuffix = "(/|$)(.*)"
+    /// The ends of the expressions that mean a prefix, each with the group that holds the rest of the path.
+    private static let prefixSuffixes = [("(/|$)(.*)", "$2"), ("/(.*)", "$1"), ("/.*", nil), ("/*", nil)]
+    private static let metacharacters = "*()[]{}|^$+?\\"
+
+    /// The longest prefix below which all lies that an expression can match.
+    static func enclosing(_ expression: String) -> RoutingRule.Path {
+        var literal = expression.prefix { !Self.metacharacters.contains($0) }
+        while literal.last.map({ $0 != "/" }) == true { literal.removeLast() }
+        return .init(prefix: String(literal))
+    }
 
     static func read(
         _ path: NetworkingV1.HTTPIngressPath,
@@ -14,21 +22,18 @@ enum IngressPath {
         at field: String
     ) throws(FieldProblem) -> (match: RoutingRule.Path, rewrite: [RoutingAction.Filter]) {
         try TableBuilder.check(path: path.path, at: field)
-        let strips = path.path.hasSuffix(Self.strippingSuffix) && path.pathType != "Exact"
-        let text = strips ? String(path.path.dropLast(Self.strippingSuffix.count)) : path.path
-        let mayBeExpression = strips || annotations.usesRegex || path.pathType == "ImplementationSpecific"
-        guard !text.contains(where: (mayBeExpression ? "*()[]{}|^$+?\\" : "*[]{}|^?\\").contains) else {
+        let suffix = path.pathType == "Exact" ? nil : Self.prefixSuffixes.first { path.path.hasSuffix($0.0) }
+        let text = String(path.path.dropLast(suffix?.0.count ?? 0))
+        let mayBeExpression = suffix != nil || annotations.usesRegex || path.pathType == "ImplementationSpecific"
+        guard !text.contains(where: (mayBeExpression ? Self.metacharacters : "*[]{}|^?\\").contains) else {
             throw .unsupported(field, "regular expressions and wildcards are not supported: \(path.path)")
         }
         let match = path.pathType == "Exact" ? RoutingRule.Path.exact(text) : .init(prefix: text)
         guard let target = annotations.rewriteTarget else { return (match, []) }
-        let keepsRest = strips && target.hasSuffix("/$2")
+        let keepsRest = suffix?.1.map { target.hasSuffix("/" + $0) } ?? false
         let start = keepsRest ? String(target.dropLast(2)) : target
         guard !start.contains("$") else {
-            throw .unsupported(
-                field,
-                "a rewrite-target can refer only to $2 of a path that ends in \(Self.strippingSuffix)"
-            )
+            throw .unsupported(field, "a rewrite-target can only end in $2 of /prefix(/|$)(.*), or $1 of /prefix/(.*)")
         }
         return (
             match, [keepsRest ? .replacePrefix(match.text, with: start.withoutTrailingSlashes) : .replacePath(start)]

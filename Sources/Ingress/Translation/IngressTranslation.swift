@@ -53,11 +53,21 @@ struct IngressTranslation {
         guard !all.isEmpty else { return }
         let entries = (self.order.map { self.entries[$0] } + [self.standard]).compactMap(\.self) + self.fallbacks
         let ports = builder.ports
+        defer { for port in [ports.http, ports.https] { self.yield(port, in: &builder) } }
         builder.table.edit(port: ports.http, isTLS: false) { port in
             port.rules += entries.flatMap { $0.redirects ? Self.redirection(of: $0, to: ports.https) : $0.rules }
         }
         guard builder.table.ports.contains(where: { $0.number == ports.https }) else { return }
         builder.table.edit(port: ports.https, isTLS: true) { $0.rules += entries.flatMap(\.rules) }
+    }
+
+    /// Leaves a port to the LoadBalancer that has it, such as that of another ingress controller.
+    private mutating func yield(_ port: Int, in builder: inout TableBuilder) {
+        guard let problem = builder.conflict(onPort: port, at: "spec"),
+            builder.table.ports.contains(where: { $0.number == port })
+        else { return }
+        builder.table.ports.removeAll { $0.number == port }
+        for key in self.problems.keys { self.problems[key]?.append(problem) }
     }
 
     private static func ours(in world: World) -> [NetworkingV1.Ingress] {
@@ -118,11 +128,7 @@ struct IngressTranslation {
             for (number, path) in (rule.ingressRuleValue.http?.paths ?? []).enumerated() {
                 let field = "spec.rules[\(index)].http.paths[\(number)]"
                 self.attempt(for: source.key) { own throws(FieldProblem) in
-                    let (match, rewrite) = try IngressPath.read(
-                        path,
-                        annotations: source.annotations,
-                        at: "\(field).path"
-                    )
+                    let (match, rewrite) = try own.read(path, of: host, source: source, at: field)
                     var action = own.action(path.backend, source: source, builder: builder, at: "\(field).backend")
                     action.filters += rewrite
                     let rule = RoutingRule(host: host, path: match, choices: [.init(action: action)])
@@ -145,6 +151,23 @@ struct IngressTranslation {
         }
         for host in spec.rules.map({ HostPattern(ingress: $0.host) }) + [.any] {
             self.fallbacks.append(Self.entry(RoutingRule(host: host, choices: [.init(action: action)]), source: source))
+        }
+    }
+
+    /// A guarded path that cannot be read closes the prefix around it, or its requests would go to an open rule.
+    private mutating func read(
+        _ path: NetworkingV1.HTTPIngressPath,
+        of host: HostPattern,
+        source: Source,
+        at field: String
+    ) throws(FieldProblem) -> (match: RoutingRule.Path, rewrite: [RoutingAction.Filter]) {
+        do {
+            return try IngressPath.read(path, annotations: source.annotations, at: "\(field).path")
+        } catch  where source.annotations.isGuarded {
+            let refusal = [RoutingRule.Choice(action: .init(target: .status(503)))]
+            let rule = RoutingRule(host: host, path: IngressPath.enclosing(path.path), choices: refusal)
+            self.attempt(for: source.key) { own throws(FieldProblem) in try own.claim(rule, source: source, at: field) }
+            throw error
         }
     }
 

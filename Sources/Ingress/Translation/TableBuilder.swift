@@ -15,10 +15,24 @@ struct TableBuilder {
     var table = RoutingTable()
     var checks: KeyPairChecks
     private var ruleCount = 0
+    /// The LoadBalancers at the nodes' addresses, by their TCP ports.
+    private var balancers: [Int: ObjectKey] = [:]
 
     init(world: World, ports: IngressPorts, checks: KeyPairChecks = KeyPairChecks()) {
         (self.world, self.ports, self.checks) = (world, ports, checks)
         self.checks.beginPass()
+        for service in world.list(CoreV1.Service.self) where BalancerAddressSource(of: service) == .nodes {
+            for port in service.spec.ports where port.protocol == "TCP" && !service.ingressPoints(of: port).isEmpty {
+                self.balancers[Int(port.port)] = ObjectKey(service.metadata)
+            }
+        }
+    }
+
+    /// The problem of a port that a LoadBalancer has: a listener there would take the Service's addresses away.
+    func conflict(onPort port: Int, at field: String) -> FieldProblem? {
+        self.balancers[port].map {
+            FieldProblem("PortUnavailable", at: field, "port \(port) is the LoadBalancer \($0)'s")
+        }
     }
 
     /// The addresses at which clients reach the proxies: those of the ready nodes, external ones if they have such.
