@@ -86,8 +86,7 @@ struct ClusterZone: Sendable {
     }
 
     private mutating func own(_ entry: ZoneEntry) {
-        for host in entry.items(.host) {
-            let address = UInt128(mapping: host.value)
+        for address in entry.addresses {
             if let other = self.owners.updateValue(entry, forKey: address) {
                 self.furtherOwners[address, default: []].append(other)
             }
@@ -95,8 +94,7 @@ struct ClusterZone: Sendable {
     }
 
     private mutating func disown(_ entry: ZoneEntry) {
-        for host in entry.items(.host) {
-            let address = UInt128(mapping: host.value)
+        for address in entry.addresses {
             var rest = self.owners(of: address)
             if let index = rest.firstIndex(of: entry) { rest.remove(at: index) }
             self.owners[address] = rest.popLast()

@@ -163,8 +163,8 @@ struct ZoneAnswers: Sendable {
     private func answerReverse(_ query: borrowing DNSQuery, into reply: inout DNSReply) -> Finding {
         guard query.asks(.ptr), let address = UInt128(reverseName: query.name) else { return .elsewhere }
         let owners = self.zone.owners(of: address)
-        for owner in owners {
-            for host in owner.items(.host) where UInt128(mapping: host.value) == address {
+        for owner in owners where !reply.isFull {
+            for host in owner.items(.host) where !reply.isFull && UInt128(mapping: host.value) == address {
                 guard self.canName(host.name, in: owner) else { continue }
                 reply.add(.ptr, seconds: self.seconds) { self.append(host.name, in: owner, to: &$0) }
             }

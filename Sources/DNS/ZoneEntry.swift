@@ -83,6 +83,8 @@ struct ZoneEntry: Equatable, Sendable {
     /// True if it has no items, and so stands for no name.
     var isEmpty: Bool { self.bytes.count == 1 + Int(self.bytes[0]) }
     var isHeadless: Bool { self.items(.headless).contains { _ in true } }
+    /// Each once, however often a slice repeats it.
+    var addresses: Set<UInt128> { Set(self.items(.host).lazy.map { UInt128(mapping: $0.value) }) }
     var alias: ArraySlice<UInt8>? { self.items(.alias).first { _ in true }?.value }
 
     func items(_ kind: Kind, named name: ArraySlice<UInt8>? = nil) -> Items {
@@ -124,9 +126,12 @@ struct ZoneEntry: Equatable, Sendable {
             if let number = port.port { self.addPort(number, name: port.name ?? "", transport: port.protocol ?? "") }
         }
         let sizeWithoutHosts = self.bytes.count
+        var seen: Set<[UInt8]> = []
         for endpoint in slice.endpoints where endpoint.conditions.ready ?? true {
             for address in endpoint.addresses.compactMap(IPAddress.init(_:)) {
-                guard let host = WireName(endpoint.hostname?.nonEmpty ?? address.label) else { continue }
+                guard let host = WireName(endpoint.hostname?.nonEmpty ?? address.label),
+                    seen.insert(host.bytes + address.bytes).inserted
+                else { continue }
                 self.add(.host, name: host.bytes, value: address.bytes)
             }
         }

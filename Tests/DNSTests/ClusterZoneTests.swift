@@ -99,6 +99,14 @@ struct ClusterZoneTests {
         #expect(Set(first) == ["10.244.0.5", "10.244.0.6"])
     }
 
+    @Test mutating func aRepeatedAddressHasItsNamesOnce() throws {
+        let endpoints = ["a", "a", "b"].map { "{addresses: [10.9.9.9, 10.9.9.9], hostname: \($0)}" }
+        try self.probe.add(slice: "more", of: "db", "endpoints: [\(endpoints.joined(separator: ", "))]")
+        #expect(try self.probe.ask("9.9.9.10.in-addr.arpa", .ptr) == "a.db~, b.db~")
+        try self.probe.add(slice: "more", of: "db", "endpoints: []")
+        #expect(try self.probe.ask("9.9.9.10.in-addr.arpa", .ptr) == "pending")
+    }
+
     @Test mutating func namesFollowTheirObjects() throws {
         // A slice may come before its Service, and an address be in two Services.
         try self.probe.add(slice: "all", of: "all", "endpoints: [{addresses: [10.244.0.5], hostname: one}]")
