@@ -1,6 +1,7 @@
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
+internal import Linux
 package import Logging
 internal import Wire
 
@@ -91,9 +92,12 @@ package struct IngressProxy: Sendable {
             }
             do {
                 if let table = published?.table {
+                    let (local, ports) = (try HostLinks().addresses, Set(table.ports.map(\.number)))
                     try await driver.apply(table) { service in
                         let own = slices.list(by: Self.byService, "\(service.namespace)/\(service.name)")
                         return ServerAddress.endpoints(of: service.port, in: own)
+                            // HAProxy would connect to itself without end.
+                            .filter { !ports.contains($0.port) || !local.contains($0.address.description) }
                     }
                 }
             } catch {

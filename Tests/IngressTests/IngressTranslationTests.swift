@@ -94,8 +94,11 @@ struct IngressTranslationTests {
         var scene = try Scene()
         let rules = (0..<TableBuilder.rulesPerObjectMax).map { "{host: h\($0).test}" }
         try scene.ingress("huge", "rules: [\(rules.joined(separator: ", "))]")
+        let host = ["upstream-vhost": String(repeating: "x", count: 4000)]
+        try scene.ingress("heavy", nginx: host, "rules: [\(rules.prefix(500).joined(separator: ", "))]")
         try scene.ingress("web", self.root)
-        #expect(scene.translate().problems == ["huge": ["UnsupportedValue spec.rules"], "web": []])
+        let refused = ["UnsupportedValue spec.rules"]
+        #expect(scene.translate().problems == ["huge": refused, "heavy": refused, "web": []])
     }
 
     @Test func aLargeTableIsPublishedInParts() async throws {
@@ -107,6 +110,26 @@ struct IngressTranslationTests {
         var newer = secrets[1]
         newer.data["table"]?[0] = UInt8(ascii: "y")
         await #expect(throws: IngressError.self) { try await PublishedTable.read(head: secrets[0]) { _ in newer } }
+    }
+
+    @Test(arguments: [("10.0.0.1", 70_000), ("10.0.0.1", 0), ("127.0.0.1", 80), ("169.254.169.254", 80)])
+    func onlyPortsOfOtherMachinesAreEndpoints(address: String, port: Int) throws {
+        let yaml = "{addressType: FQDN, ports: [{port: \(port)}], endpoints: [{addresses: [\(address)]}]}"
+        let slice = try DiscoveryV1.EndpointSlice(json: YAMLReader.value(Array(yaml.utf8)).encoded)
+        #expect(ServerAddress.endpoints(of: "", in: [slice]).isEmpty)
+    }
+
+    @Test func aCertificateWithoutHostsTakesNoHostFromAnother() throws {
+        var scene = try Scene()
+        scene.secret("web", try Scene.keyPair("web"))
+        scene.secret("tenant", try Scene.keyPair("tenant", for: ["web.test", "*.free.test"]))
+        try scene.ingress("tenant", "tls: [{secretName: tenant}]")
+        try scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}]")
+        let files = HAProxyConfiguration(scene.translate().table, host: .init(directory: "/", hasIPv6: false)).files
+        let (web, tenant) = (
+            HAProxyConfiguration.file(ofKeyPair: "default/web"), HAProxyConfiguration.file(ofKeyPair: "default/tenant")
+        )
+        #expect(files["443.list"] == "\(tenant) !*\n\(web) web.test\n\(tenant) *.free.test\n")
     }
 
     @Test func terminatingEndpointsServeOnlyWhileNoneIsReady() throws {

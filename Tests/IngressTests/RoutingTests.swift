@@ -111,6 +111,7 @@ struct RoutingTests {
                 #expect(try proxy.get("web.test" + path, "--path-as-is") == answer, "\(path)")
             }
             #expect(try proxy.get("web.test", "-H", "X-Real-IP: 10.0.0.1", write: "%header{x-real}") == "127.0.0.1")
+            #expect(try proxy.get("web.test", "-H", "CDN-Loop: a,a,a,a,a,a,a,a,a") == "508")
         }
     }
 

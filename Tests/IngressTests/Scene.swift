@@ -62,10 +62,12 @@ struct Scene {
         "{host: '\(host)', http: {paths: [\(paths.joined(separator: ", "))]}}"
     }
 
-    static func keyPair(_ name: String) throws -> KeyPair {
+    static func keyPair(_ name: String, for hosts: [String] = []) throws -> KeyPair {
+        var profile = CertificateProfile(commonName: name, usages: [.server])
+        profile.dnsNames = hosts
         let now = SystemWallClock().now()
         return try CertificateAuthority(commonName: "test", now: now)
-            .issue(CertificateProfile(commonName: name, usages: [.server]), now: now)
+            .issue(profile, now: now)
     }
 
     mutating func add<T: TypedMessage>(_ type: T.Type, _ yaml: String) throws {

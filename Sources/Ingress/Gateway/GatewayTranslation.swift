@@ -107,10 +107,14 @@ struct GatewayTranslation {
             var refusal: FieldProblem?
             do throws(FieldProblem) {
                 // Read even if it cannot attach: ResolvedRefs does not depend on that.
-                let count = try reader.rules(at: RouteReader.Origin()).count
+                let rules = try reader.rules(at: RouteReader.Origin())
                 let places = try self.places(for: route, at: reference, of: parent, in: builder.world)
                     .filter { !attached.contains($0.listener) }
-                try builder.reserve(rules: count * places.reduce(0) { $0 + $1.hosts.count })
+                let hosts = places.reduce(0) { $0 + $1.hosts.count }
+                try builder.reserve(
+                    rules: rules.count * hosts,
+                    bytes: PublishedTable.size(of: rules.map(\.rule)) * hosts
+                )
                 for place in places { try self.add(&reader, kind: route.kind, at: place) }
                 attached.formUnion(places.map(\.listener))
             } catch {

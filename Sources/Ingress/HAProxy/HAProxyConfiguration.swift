@@ -110,6 +110,8 @@ struct HAProxyConfiguration: Sendable {
                 "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
                 "set-header x-forwarded-port \(port.number)", "set-header x-forwarded-host %[req.fhdr(host)]",
                 "del-header forwarded",
+                // An endpoint may lead back here (RFC 8586).
+                "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
             ]
         let matcher = RuleMatcher(directive: "http-request", name: "http-\(port.number)")
         self.add(
@@ -169,18 +171,23 @@ struct HAProxyConfiguration: Sendable {
         keyPairs: [String: String]
     ) -> String {
         var (named, unnamed, hosts) = ([String](), [String](), Set<String>())
+        func serve(_ file: String, for host: HostPattern) {
+            let domain = HAProxyText.name(host.domain)
+            let filter = host == .exact(host.domain) ? domain : "*." + domain
+            if hosts.insert(filter).inserted { named.append("\(file) \(filter)") }
+        }
         for certificate in certificates {
             let file = Self.file(ofKeyPair: certificate.keyPair)
             self.files[file] = keyPairs[certificate.keyPair]
-            let domain = HAProxyText.name(certificate.host.domain)
-            switch certificate.host {
-            case .any: unnamed.append(file)
-            case .exact: if hosts.insert(domain).inserted { named.append("\(file) \(domain)") }
-            case .child, .descendant: if hosts.insert("*." + domain).inserted { named.append("\(file) *.\(domain)") }
-            }
+            if certificate.host == .any { unnamed.append(file) } else { serve(file, for: certificate.host) }
         }
-        // The first line is the default; one without a filter serves the names in its certificate.
-        let lines = unnamed.prefix(1).map { "\($0) !*" } + named + unnamed
+        // One without a host serves the names in it that nobody has asked for. Left to HAProxy, it could win any.
+        for file in unnamed {
+            let names = (try? PeerCertificate(pem: self.files[file] ?? ""))?.dnsNames ?? []
+            for name in names where !name.isEmpty { serve(file, for: HostPattern(ingress: name.lowercased())) }
+        }
+        // The first line is the default.
+        let lines = unnamed.prefix(1).map { "\($0) !*" } + named
         self.files["\(port).list"] = lines.map { $0 + "\n" }.joined()
         return " ssl crt-list \(port).list alpn h2,http/1.1" + (unnamed.isEmpty ? " strict-sni" : "")
     }

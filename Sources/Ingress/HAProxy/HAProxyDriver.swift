@@ -21,6 +21,17 @@ struct HAProxyDriver {
 
     /// Changes servers by the run-time API, and reloads only for anything else.
     mutating func apply(_ table: RoutingTable, endpoints: (ServiceBackend) -> [ServerAddress]) async throws {
+        do {
+            try await self.converge(on: table, endpoints: endpoints)
+        } catch {
+            // On a full disk the last configuration is better than none.
+            if !table.ports.isEmpty, !Task.isCancelled, !self.process.isRunning { try? await self.process.start() }
+            throw error
+        }
+    }
+
+    private mutating func converge(on table: RoutingTable, endpoints: (ServiceBackend) -> [ServerAddress]) async throws
+    {
         let running = try await self.runningDigest()
         if running == nil { self.heldPorts = [] }
         var configuration = self.render(table)

@@ -8,13 +8,18 @@ struct ServerAddress: Hashable, Sendable {
     var port: Int
 
     /// The endpoints of a port of a Service: the ready ones, or else those that still serve while they terminate.
+    ///
+    /// The API takes any port, and any text as an FQDN. HAProxy would refuse its whole configuration for the one, and
+    /// open the node's loopback for the other.
     static func endpoints(of port: String, in slices: [DiscoveryV1.EndpointSlice]) -> [ServerAddress] {
         var (ready, serving) = (Set<ServerAddress>(), Set<ServerAddress>())
         for slice in slices {
             let match = slice.ports.first { $0.name ?? "" == port && $0.protocol ?? "TCP" == "TCP" }
-            guard let number = match?.port else { continue }
+            guard let number = match?.port, (1...65_535).contains(number) else { continue }
             for endpoint in slice.endpoints {
-                guard let address = endpoint.addresses.first.flatMap({ IPAddress($0) }) else { continue }
+                guard let address = endpoint.addresses.first.flatMap({ IPAddress($0) }), address.isGlobalUnicast else {
+                    continue
+                }
                 let server = ServerAddress(address: address, port: Int(number))
                 if endpoint.conditions.ready != false { ready.insert(server) }
                 if endpoint.conditions.serving == true { serving.insert(server) }

@@ -34,6 +34,9 @@ package enum PublishedTable {
         return secrets
     }
 
+    /// The bytes that a part of a table takes when it is published.
+    static func size(of part: some Encodable) -> Int { (try? JSONEncoder().encode(part).count) ?? 0 }
+
     /// Puts a table together.
     /// - Parameter part: reads a further Secret by its name.
     static func read(

@@ -44,8 +44,8 @@ struct IngressTranslation {
             var source = Source(key: ObjectKey(ingress.metadata), annotations: annotations)
             self.problems[source.key] = annotations.problems
             self.attempt(for: source.key) { own throws(FieldProblem) in
-                let paths = ingress.spec.rules.map { ($0.ingressRuleValue.http?.paths.count ?? 0) + 1 }
-                try builder.reserve(rules: paths.reduce(1, +) + ingress.spec.tls.reduce(0) { $0 + $1.hosts.count })
+                let size = Self.size(of: ingress.spec, annotations: annotations)
+                try builder.reserve(rules: size.rules, bytes: size.bytes)
                 if annotations.canary == nil { own.addCertificates(of: ingress.spec, source: &source, to: &builder) }
                 own.addRules(of: ingress.spec, source: source, to: &builder)
             }
@@ -68,6 +68,20 @@ struct IngressTranslation {
         else { return }
         builder.table.ports.removeAll { $0.number == port }
         for key in self.problems.keys { self.problems[key]?.append(problem) }
+    }
+
+    /// An estimate from above of an Ingress's share of the table. Each rule repeats its filters, on two ports.
+    private static func size(of spec: NetworkingV1.IngressSpec, annotations: IngressAnnotations) -> (
+        rules: Int, bytes: Int
+    ) {
+        let hosts = spec.rules.count
+        let paths = spec.rules.flatMap { rule in
+            (rule.ingressRuleValue.http?.paths ?? []).map { [rule.host, $0.path, $0.path] }
+        }
+        let rules = 1 + hosts + paths.count + spec.tls.reduce(0) { $0 + ($1.hosts.isEmpty ? hosts : $1.hosts.count) }
+        let filters = annotations.sources + annotations.hostHeader + [.replacePath(annotations.rewriteTarget ?? "")]
+        let frameBytes = 250
+        return (rules, 2 * (rules * (frameBytes + PublishedTable.size(of: filters)) + PublishedTable.size(of: paths)))
     }
 
     private static func ours(in world: World) -> [NetworkingV1.Ingress] {

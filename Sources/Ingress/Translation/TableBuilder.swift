@@ -9,12 +9,18 @@ struct TableBuilder {
     /// The limits on rules: of one object, so that it cannot use up the table, and of all.
     static let rulesPerObjectMax = 2000
     static let rulesMax = 30_000
+    /// The same in bytes of the published table, which has room for more: sizes are estimates.
+    private static let bytesPerObjectMax = 1_500_000
+    private static let bytesMax = 10_000_000
+    private static let keyPairBytesMax = 64 << 10
 
     let world: World
     let ports: IngressPorts
     var table = RoutingTable()
     var checks: KeyPairChecks
     private var ruleCount = 0
+    private var byteCount = 0
+    private var countedKeyPairs: Set<ObjectKey> = []
     /// The LoadBalancers at the nodes' addresses, by their TCP ports.
     private var balancers: [Int: ObjectKey] = [:]
 
@@ -51,12 +57,21 @@ struct TableBuilder {
     }
 
     /// Makes room for the rules of one object.
-    mutating func reserve(rules count: Int) throws(FieldProblem) {
+    mutating func reserve(rules count: Int, bytes: Int) throws(FieldProblem) {
         guard count <= Self.rulesPerObjectMax, self.ruleCount + count <= Self.rulesMax else {
             let limits = "\(Self.rulesPerObjectMax) for an object, \(Self.rulesMax) for the cluster"
             throw .unsupported("spec.rules", "\(count) combinations of host and match are too many (\(limits))")
         }
+        try self.reserve(bytes: bytes, atMost: Self.bytesPerObjectMax, at: "spec.rules")
         self.ruleCount += count
+    }
+
+    private mutating func reserve(bytes: Int, atMost limit: Int, at field: String) throws(FieldProblem) {
+        guard bytes <= limit, self.byteCount + bytes <= Self.bytesMax else {
+            let limits = "\(limit) for one, \(Self.bytesMax) for the cluster"
+            throw .unsupported(field, "\(bytes) bytes of the routing table are too many (\(limits))")
+        }
+        self.byteCount += bytes
     }
 
     /// Finds the TCP port of a Service by its number or, without one, its name.
@@ -97,6 +112,11 @@ struct TableBuilder {
             certificatePEM: String(decoding: data["tls.crt"] ?? [], as: UTF8.self),
             privateKeyPEM: String(decoding: data["tls.key"] ?? [], as: UTF8.self)
         )
+        if !self.countedKeyPairs.contains(key) {
+            let bytes = pair.certificatePEM.utf8.count + pair.privateKeyPEM.utf8.count
+            try self.reserve(bytes: bytes, atMost: Self.keyPairBytesMax, at: field)
+            self.countedKeyPairs.insert(key)
+        }
         if let flaw = self.checks.flaw(of: pair) {
             throw FieldProblem("InvalidCertificateRef", at: field, "the Secret \(key): \(flaw)")
         }
