@@ -7,7 +7,8 @@ struct StopCommand: AsyncParsableCommand {
         abstract: "Stop the control plane and the kubelet; pods keep running unless --all is given.",
         discussion: """
             With --all each container gets its stop signal and its pod's grace period, kube-system last; preStop \
-            hooks do not run. The next `martlet up` finds the node as after a reboot.
+            hooks do not run. The next `martlet up` finds the node as after a reboot. The pods of a cluster \
+            of `--nodes` are always stopped, with their nodes.
             """
     )
 

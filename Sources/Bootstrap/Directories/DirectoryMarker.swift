@@ -59,7 +59,8 @@ extension ClusterOptions {
             guard let value = marker.flags[name], value != self.flags[name] else { continue }
             throw BootstrapError(
                 .badOption,
-                "the cluster on this machine was made with \(name) \(value): add that flag"
+                "the cluster on this machine was made with \(name) \(value), which cannot change: give that "
+                    + "value, or `martlet reset` deletes the cluster for good"
             )
         }
     }

@@ -160,7 +160,11 @@ struct LocalCluster: Sendable {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
         guard let before else { return }
         guard var shape = before.localNodes else {
-            throw BootstrapError(.badOption, "this machine is a node itself: `martlet reset` deletes that for good")
+            throw BootstrapError(
+                .badOption,
+                "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, choose "
+                    + "other directories, or `martlet reset` deletes it for good"
+            )
         }
         shape.count = max(shape.count, self.shape.count)
         guard shape == self.shape else {

@@ -30,6 +30,10 @@ struct RunningCluster {
         let running = DirectoryMarker.read(in: self.options.stateDirectory)?.flags ?? [:]
         let differences = Self.differences(asked: self.options.flags, running: running, arguments: arguments)
         guard differences.isEmpty else {
+            // No restart would help with this one.
+            if differences.contains(where: { $0.hasPrefix("--service-cidr") }) {
+                try self.options.checkUnchanged(["--service-cidr"])
+            }
             throw BootstrapError(
                 .badOption,
                 "the cluster is running already (process \(self.process)), with other flags:"
