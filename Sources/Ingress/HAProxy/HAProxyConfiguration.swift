@@ -128,13 +128,16 @@ struct HAProxyConfiguration: Sendable {
     /// for matching alone, as in nginx: some backends tell them apart. Most paths have nothing to normalize.
     private static let pathNormalization: [String] = {
         let dots = ["normalize-uri path-strip-dot", "normalize-uri path-strip-dotdot full"]
-        let steps =
-            ["normalize-uri percent-decode-unreserved"] + dots
-            + ["set-var(txn.sent) path", "set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase"]
+        // The query is put aside, or it would be decoded too. Without `strict`, HAProxy 2.6 takes a `percent-` step
+        // that has a condition for `path-merge-slashes`.
+        let sent = ["set-pathq %[path]", "normalize-uri percent-decode-unreserved strict"] + dots
+        let matched =
+            ["set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase strict"]
             + ["normalize-uri path-merge-slashes"] + dots
-        return ["set-var(txn.sent) path if { path -m sub // /. % }"]
-            + steps.map { "\($0) if { var(txn.sent) -m found }" }
-            + ["set-var(txn.path) path", "set-path %[var(txn.sent)] if { var(txn.sent) -m found }"]
+        let isOdd = " if { var(txn.query) -m found }"
+        return ["set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m sub // /. % }"]
+            + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
+            + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
     }()
 
     /// Stands for the port's own TLS frontend among the rules for passthrough.

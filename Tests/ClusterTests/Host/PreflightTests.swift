@@ -104,6 +104,7 @@ struct PreflightTests {
         options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
         options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
         options.hasAdminNetworkPolicy = true
+        (options.hasLoadBalancers, options.loadBalancerPool) = (false, AddressPool(["192.0.2.240"]))
         (options.hasLocalVolumes, options.installsSnapshotDefinitions, options.hasCloudProvider) = (false, true, true)
         #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }
