@@ -42,6 +42,8 @@ struct AuditTests {
         _ body: (TestServer) async throws -> Void
     ) async throws -> [JSONValue] {
         try await self.log(configure, body).split(separator: UInt8(ascii: "\n")).map { try JSONParser.parse(Array($0)) }
+            // An event is written after its response, and so may come after that of the client's next request.
+            .sorted { $0["requestReceivedTimestamp"]?.string ?? "" < $1["requestReceivedTimestamp"]?.string ?? "" }
     }
 
     private func log(
