@@ -1,7 +1,7 @@
 /// Typed access to fields by number: what the properties of the generated views are made of.
 ///
-/// Other modules call these unspecialized, on every hot path. So they use no key path, which generic code builds anew at
-/// each call, and no `map` or `flatMap`, each of which looks up type metadata.
+/// Other modules call these unspecialized, on every hot path. So they use no key path, which generic code builds anew
+/// at each call, and no `map` or `flatMap`, each of which looks up type metadata.
 extension Message {
     /// A field whose zero value means the same as its absence.
     package subscript<T: FieldValue>(number: Int) -> T {

@@ -49,8 +49,9 @@ struct SupervisorTests {
         await #expect(throws: CancellationError.self) { try await run.value }
     }
 
-    @Test(arguments: [Supervisor(), Supervisor(startTime: .seconds(1000))])
-    func anEndDuringTheStartIsTheStartersToSee(_ supervisor: Supervisor) async {
+    @Test(arguments: [nil, Duration.seconds(1000)])
+    func anEndDuringTheStartIsTheStartersToSee(startTime: Duration?) async {
+        let supervisor = Supervisor(startTime: startTime)
         await #expect(throws: Failure.self) {
             try await supervisor.run("dns", logger: self.logger) { throw Failure() }
         }

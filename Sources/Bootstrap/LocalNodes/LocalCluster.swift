@@ -162,8 +162,8 @@ struct LocalCluster: Sendable {
         guard var shape = before.localNodes else {
             throw BootstrapError(
                 .badOption,
-                "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, choose "
-                    + "other directories, or `martlet reset` deletes it for good"
+                "\(self.options.dataDirectory) holds a cluster that was made without --nodes: leave the flag out, "
+                    + "choose other directories, or `martlet reset` deletes it for good"
             )
         }
         shape.count = max(shape.count, self.shape.count)
