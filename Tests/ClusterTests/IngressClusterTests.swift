@@ -26,6 +26,8 @@ struct IngressClusterTests {
         END
         cat > $D/pod.sh <<END
         trap exit TERM
+        # libdispatch looks its threads up there, and ends the store where they are another PID namespace's.
+        /bin/busybox mount -t proc proc /proc || exit
         /usr/bin/python3 $D/echo.py &
         [[ \$IP = *:* ]] && host=[\$IP] || host=\$IP
         $M store --data-dir $D/store-\$HOSTNAME --listen-client-urls "http://\$host:2379" &
