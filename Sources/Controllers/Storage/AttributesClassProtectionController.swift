@@ -25,10 +25,10 @@ package struct AttributesClassProtectionController: Controller {
         guard let attributes = world.get(StorageV1beta1.VolumeAttributesClass.self, key) else {
             return Reconciliation()
         }
-        let isUsed =
+        return .protecting(attributes, by: "kubernetes.io/vac-protection") {
             !world.list(CoreV1.PersistentVolume.self, by: Self.byClass, key.name).isEmpty
-            || !world.list(CoreV1.PersistentVolumeClaim.self, by: Self.byClass, key.name).isEmpty
-        return .protecting(attributes, by: "kubernetes.io/vac-protection", isUsed: isUsed)
+                || !world.list(CoreV1.PersistentVolumeClaim.self, by: Self.byClass, key.name).isEmpty
+        }
     }
 
     private static func classes(of object: Message) -> [String] {

@@ -30,8 +30,10 @@ package struct ClaimProtectionController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
-        let users = world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
-        return .protecting(claim, by: Self.finalizer, isUsed: users.contains { !$0.spec.nodeName.isEmpty })
+        return .protecting(claim, by: Self.finalizer) {
+            world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
+                .contains { !$0.spec.nodeName.isEmpty }
+        }
     }
 
     static func claims(of pod: CoreV1.Pod) -> [String] { pod.spec.volumes.compactMap(pod.claimName(of:)) }
