@@ -20,6 +20,8 @@ struct PodRank: Comparable {
             pod.spec.nodeName.isEmpty ? 0 : 1,
             Self.phase(pod.status.phase, for: purpose),
             ready == nil ? 0 : 1,
+            // A terminating pod stays ready for its grace period. Its logs are as good as any.
+            purpose == .logs ? .max : pod.metadata.deletionTimestamp?.instant.nanosecondsSinceEpoch ?? .max,
             // Long ready is better, and so is long there.
             Self.age(ready?.lastTransitionTime),
             purpose == .logs ? restarts : -restarts,
