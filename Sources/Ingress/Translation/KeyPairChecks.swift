@@ -33,6 +33,7 @@ struct KeyPairChecks {
     }
 
     /// The first PEM block whose label ends so. Comments and `EC PARAMETERS` often come before it.
+    /// Not by `PEMBlock`, which passes over headers and broken blocks: HAProxy gets the text as it is and refuses them.
     private static func block(_ label: String, in text: String) -> String? {
         let lines = text.split(whereSeparator: \.isNewline)
         guard let begin = lines.firstIndex(where: { $0.hasPrefix("-----BEGIN") && $0.hasSuffix("\(label)-----") }),
