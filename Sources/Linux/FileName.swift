@@ -20,13 +20,15 @@ package struct FileName {
         try Self.all(in: "/proc/self/fd/\(directory.number)")
     }
 
-    static func all(in path: String) throws(SyscallError) -> [FileName] {
+    /// - Parameter isWanted: given the `d_type` of each entry (readdir(3)).
+    static func all(in path: String, where isWanted: (Int) -> Bool = { _ in true }) throws(SyscallError) -> [FileName] {
         guard let stream = opendir(path) else {
             throw SyscallError(call: "opendir", object: path, errno: Glibc.errno)
         }
         defer { closedir(stream) }
         var names: [FileName] = []
         while let entry = readdir(stream) {
+            guard isWanted(Int(entry.pointee.d_type)) else { continue }
             let name = withUnsafePointer(to: &entry.pointee.d_name) { tuple in
                 tuple.withMemoryRebound(to: CChar.self, capacity: 256) { FileName($0) }
             }

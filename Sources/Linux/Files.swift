@@ -105,6 +105,13 @@ package enum Files {
         try FileName.all(in: directory).map(\.text).sorted()
     }
 
+    /// The names of the directories in a directory, sorted. Links to directories are none.
+    package static func subdirectories(of directory: String) throws(SyscallError) -> [String] {
+        // Most file systems tell the type in the listing, which spares an lstat for each of a cgroup's many files.
+        let candidates = try FileName.all(in: directory) { $0 == DT_DIR || $0 == DT_UNKNOWN }
+        return candidates.map(\.text).filter { Self.kind(of: "\(directory)/\($0)") == .directory }.sorted()
+    }
+
     /// The file type of a path; nil if it does not exist.
     package static func kind(of path: String) -> Kind? {
         var status = stat()

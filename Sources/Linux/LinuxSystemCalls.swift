@@ -87,15 +87,13 @@ package struct LinuxSystemCalls: SystemCalls {
     package func removeCgroup(_ path: String) throws(SyscallError) {
         let names: [String]
         do throws(SyscallError) {
-            names = try Files.names(in: path)
+            names = try Files.subdirectories(of: path)
         } catch {
             if error.isNotFound { return }
             throw error
         }
         // Its files go with it; only directories have to be removed, children first.
-        for name in names where Files.kind(of: path + "/" + name) == .directory {
-            try self.removeCgroup(path + "/" + name)
-        }
+        for name in names { try self.removeCgroup(path + "/" + name) }
         guard rmdir(path) != 0, Glibc.errno != ENOENT else { return }
         throw SyscallError(call: "rmdir", object: path, errno: Glibc.errno)
     }

@@ -251,12 +251,20 @@ struct ClusterIdentityTests {
             for path in ["\(files.pki)/etcd/ca.key", "\(files.pki)/scheduler.crt", files.options.kubeconfigPath] {
                 renewal.look(now: Self.start)
                 let text = try #require(try KeyFile.read(path))
-                try FileManager.default.removeItem(atPath: path)
-                renewal.look(now: Self.start)
-                #expect(try KeyFile.read(path) == text, "\(path)")
+                // The second time the files are as they were before the last look.
+                for _ in 1...2 {
+                    try FileManager.default.removeItem(atPath: path)
+                    renewal.look(now: Self.start)
+                    #expect(try KeyFile.read(path) == text, "\(path)")
+                }
             }
+            // Overwritten in place.
+            let key = try #require(try KeyFile.read("\(files.pki)/admin.key"))
             renewal.look(now: Self.start)
-            #expect(identity.isSaved)
+            try "broken".write(toFile: "\(files.pki)/admin.key", atomically: false, encoding: .utf8)
+            renewal.look(now: Self.start)
+            #expect(try KeyFile.read("\(files.pki)/admin.key") == key)
+            renewal.look(now: Self.start)
             let before = Self.serial(identity)
             renewal.look(now: Self.start + Self.day * 300)
             #expect(zip(before, Self.serial(identity)).allSatisfy { $0 != $1 })

@@ -1,6 +1,6 @@
 import Testing
 
-/// The cost of a cluster that has nothing to do, counted in wake-ups: its threads' voluntary context switches.
+/// The cost of a cluster that has nothing to do, counted in wake-ups (voluntary context switches) and in pages.
 struct IdleTests {
     /// Periodic work shares ticks that are five seconds apart. Between them little but Dispatch's monitor wakes up,
     /// once a second, while one sleep of a task costs about five wake-ups: a part that polls leaves no second quiet.
@@ -26,5 +26,29 @@ struct IdleTests {
         )
         #expect(output["up"] == "status 0")
         #expect(output["quiet seconds"] == "3", "\(output)")
+    }
+
+    /// Memory that is the process's own, in KiB. That of its code depends on the build: `make bench` has it.
+    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func anIdleClusterAndIdleWatchesHoldLittleMemory() throws {
+        let output = try IsolatedMachine.run(
+            """
+            timeout 100 $M up $F --detach >/dev/null
+            memory() { awk '/^RssAnon/ { print $2 }' /proc/$(cat $D/state/martlet.pid)/status; }
+            echo "== idle"; memory
+            pki=$D/data/pki url="https://127.0.0.1:6443/api/v1/namespaces/default/services?watch=1&n=[1-100]"
+            for client in 1 2 3 4 5; do
+                curl --no-buffer --parallel --parallel-max 100 --cacert $pki/ca.crt --cert $pki/admin.crt \\
+                    --key $pki/admin.key "$url" > $D/watch$client 2>/dev/null &
+            done
+            until_true eval '[ $(cat $D/watch? | wc -l) = 500 ]'
+            echo "== watches"; cat $D/watch? | wc -l
+            echo "== watched"; memory
+            """
+        )
+        #expect(output["watches"] == "500")
+        let idle = try #require(output["idle"].flatMap { Int($0) })
+        let watched = try #require(output["watched"].flatMap { Int($0) })
+        #expect(idle < 28 << 10)
+        #expect((watched - idle) / 500 < 56)
     }
 }

@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import Linux
 internal import Logging
 
 /// Keeps the cluster's certificates valid while it runs, and the files of them and of its authorities there.
@@ -12,8 +13,8 @@ struct CertificateRenewal {
     private let identity: ClusterIdentity
     private var notices: [String] = []
     private var noticesAt: Instant?
-    /// The time of the last verification, and the text that the kubeconfig had before it.
-    private var verified: (at: Instant, kubeconfig: String)?
+    /// The time of the last verification and its files; nil if they changed meanwhile, as by being restored.
+    private var verified: (at: Instant, files: [FileVersion?])?
 
     init(_ identity: ClusterIdentity) {
         self.identity = identity
@@ -29,10 +30,10 @@ struct CertificateRenewal {
 
     /// Looks after them once. Tells what the operator should know: what is new at once, and all once a day.
     mutating func look(now: Instant) {
-        let kubeconfig = try? KeyFile.read(self.identity.options.kubeconfigPath)
-        guard self.needsVerification(kubeconfig: kubeconfig, now: now) else { return }
-        self.verified = kubeconfig.map { (now, $0) }
+        let files = self.files
+        guard self.needsVerification(of: files, now: now) else { return }
         let notices = self.identity.tend(now: now)
+        self.verified = files == self.files ? (now, files) : nil
         let isDue = self.noticesAt.map { now < $0 || now >= $0 + Self.noticeInterval } ?? true
         if isDue { self.noticesAt = now }
         for notice in notices where isDue || !self.notices.contains(notice) {
@@ -41,10 +42,12 @@ struct CertificateRenewal {
         self.notices = notices
     }
 
+    private var files: [FileVersion?] { self.identity.paths.map(FileVersion.init(of:)) }
+
     /// False if the last verification is recent, found all well, and no file has changed since.
-    private func needsVerification(kubeconfig: String?, now: Instant) -> Bool {
-        guard let verified, self.notices.isEmpty, kubeconfig == verified.kubeconfig else { return true }
+    private func needsVerification(of files: [FileVersion?], now: Instant) -> Bool {
+        guard let verified, self.notices.isEmpty, files == verified.files else { return true }
         let ageMax = min(Self.verificationInterval, self.identity.options.certificateValidity / 48)
-        return now < verified.at || now - verified.at >= ageMax || !self.identity.isSaved
+        return now < verified.at || now - verified.at >= ageMax
     }
 }

@@ -35,18 +35,11 @@ extension ClusterIdentity {
         return notices
     }
 
-    /// True if the files of all authorities and certificates hold what is in use. Parses nothing.
-    var isSaved: Bool {
+    /// The files of all authorities and certificates, and the kubeconfig.
+    var paths: [String] {
         let directory = ClusterLayout(self.options).pki
-        func saved(_ name: String) -> KeyPair? {
-            try? KeyPair.read(certificatePath: "\(directory)/\(name).crt", keyPath: "\(directory)/\(name).key")
-        }
-        return ClusterCertificate.allCases.allSatisfy { saved($0.path) == self.certificate($0).pair }
-            && ClusterAuthority.allCases.allSatisfy { name in
-                let authority = self.authority(name)
-                let inUse = KeyPair(certificatePEM: authority.certificatePEM, privateKeyPEM: authority.privateKeyPEM)
-                return saved(name.rawValue) == inUse
-            }
+        let names = ClusterCertificate.allCases.map(\.path) + ClusterAuthority.allCases.map(\.rawValue)
+        return names.flatMap { ["\(directory)/\($0).crt", "\(directory)/\($0).key"] } + [self.options.kubeconfigPath]
     }
 
     /// Issues a certificate anew, however good the one in its files is.

@@ -18,8 +18,8 @@ enum ControlGroups {
 
     /// A group and those below it, the innermost first. Their files are the kernel's, and go with them.
     private static func groups(from directory: String) -> [String] {
-        let paths = ((try? Files.names(in: directory)) ?? []).map { "\(directory)/\($0)" }
-        return paths.filter { Files.kind(of: $0) == .directory }.flatMap(Self.groups) + [directory]
+        let paths = ((try? Files.subdirectories(of: directory)) ?? []).map { "\(directory)/\($0)" }
+        return paths.flatMap(Self.groups) + [directory]
     }
 
     private static func removeTree(_ directory: String) async throws {

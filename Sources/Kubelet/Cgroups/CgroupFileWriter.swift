@@ -48,9 +48,7 @@ struct CgroupFileWriter: CgroupWriter {
     func directories(in group: CgroupName) async -> Set<String> {
         let paths = self.layout.directories(group.path(self.driver))
         let names = try? await FileThreads.run {
-            paths.flatMap { path in
-                ((try? Files.names(in: path)) ?? []).filter { Files.kind(of: "\(path)/\($0)") == .directory }
-            }
+            paths.flatMap { (try? Files.subdirectories(of: $0)) ?? [] }
         }
         return Set(names ?? [])
     }
@@ -114,8 +112,7 @@ struct CgroupFileWriter: CgroupWriter {
     /// The processes in a group and those below it. Those that this process cannot see are called 0.
     private static func processes(in directory: String) -> [Int32] {
         let own = (Files.line("\(directory)/cgroup.procs") ?? "").split(separator: "\n").compactMap { Int32($0) }
-        let names = (try? Files.names(in: directory)) ?? []
-        let below = names.map { "\(directory)/\($0)" }.filter { Files.kind(of: $0) == .directory }
+        let below = ((try? Files.subdirectories(of: directory)) ?? []).map { "\(directory)/\($0)" }
         return own.filter { $0 > 0 } + below.flatMap(Self.processes)
     }
 }

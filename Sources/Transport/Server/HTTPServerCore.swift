@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 internal import Logging
 internal import NIOCore
@@ -131,14 +132,18 @@ final class HTTPServerCore: Sendable {
     func run() async throws {
         _ = try await self.bind()
         let stop = StopSignal()
-        for (channel, address) in self.state.withLock({ $0.listeners }) {
-            channel.closeFuture.whenComplete { _ in stop.fire() }
-            if case .unix(let path) = address { self.closeWithoutFile(channel, at: path) }
-        }
-        await withTaskCancellationHandler {
-            await stop.wait()
-        } onCancel: {
-            stop.fire()
+        let listeners = self.state.withLock { $0.listeners }
+        await withDiscardingTaskGroup { group in
+            for (channel, address) in listeners {
+                channel.closeFuture.whenComplete { _ in stop.fire() }
+                if case .unix(let path) = address { group.addTask { await self.closeWithoutFile(channel, at: path) } }
+            }
+            await withTaskCancellationHandler {
+                await stop.wait()
+            } onCancel: {
+                stop.fire()
+            }
+            group.cancelAll()
         }
         let wasTold = Task.isCancelled
         await self.shutDown()
@@ -149,12 +154,10 @@ final class HTTPServerCore: Sendable {
     }
 
     /// Ends a listener whose file somebody removed: nobody finds it any more, and only a new one helps.
-    private func closeWithoutFile(_ channel: any Channel, at path: String) {
-        let interval = TimeAmount(self.limits.socketFileInterval)
-        let watch = channel.eventLoop.scheduleRepeatedTask(initialDelay: interval, delay: interval) { _ in
+    private func closeWithoutFile(_ channel: any Channel, at path: String) async {
+        while (try? await CoalescingClock.system.tick(every: self.limits.socketFileInterval)) != nil {
             if !Files.exists(path) { channel.close(promise: nil) }
         }
-        channel.closeFuture.whenComplete { _ in watch.cancel() }
     }
 
     /// Lets what is in flight end, within `limits.drainTimeout`.
