@@ -16,11 +16,10 @@ struct AddressSpeaker {
     private static let refusalTime = Duration.seconds(10)
     private static let retryDelay = Duration.seconds(1)
     private static let framesPerPassMax = 4096
-    private static let serviceLabel = "kubernetes.io/service-name"
-    private static let byService = ObjectIndex("service") { message in
+    private static let byServiceAndFamily = ObjectIndex("service and family") { message in
         let slice = DiscoveryV1.EndpointSlice(underlying: message)
-        guard !slice.endpoints.isEmpty, let name = slice.metadata.labels[Self.serviceLabel] else { return [] }
-        return ["\(slice.metadata.namespace)/\(name)/\(slice.addressType)"]
+        guard !slice.endpoints.isEmpty, let service = slice.service else { return [] }
+        return ["\(service)/\(slice.addressType)"]
     }
 
     private let duty: BalancerDuty
@@ -31,7 +30,7 @@ struct AddressSpeaker {
 
     init(_ duty: BalancerDuty) throws {
         self.duty = duty
-        self.slices = try duty.informers.informer(indexes: [Self.byService])
+        self.slices = try duty.informers.informer(indexes: [Self.byServiceAndFamily])
         let name = duty.agent.nodeName
         duty.informers.transform(InformerScope(DiscoveryV1.EndpointSlice.resource)) { message in
             var slice = DiscoveryV1.EndpointSlice(underlying: message)
@@ -90,7 +89,7 @@ struct AddressSpeaker {
         guard service.spec.externalTrafficPolicy == "Local" else { return addresses }
         return addresses.filter { address in
             let key = "\(service.metadata.namespace)/\(service.metadata.name)/\(address.family.rawValue)"
-            return !self.slices.list(by: Self.byService, key).isEmpty
+            return !self.slices.list(by: Self.byServiceAndFamily, key).isEmpty
         }
     }
 

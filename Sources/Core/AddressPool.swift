@@ -13,7 +13,7 @@ package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
     package init?(_ entries: [String]) {
         for entry in entries {
             guard let span = Self.span(entry), span.first.isIPv4 == span.last.isIPv4,
-                !span.last.bytes.lexicographicallyPrecedes(span.first.bytes),
+                span.first.number <= span.last.number,
                 span.first.isGlobalUnicast, span.last.isGlobalUnicast
             else { return nil }
             self.spans.append(span)
@@ -22,10 +22,8 @@ package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
 
     private static func span(_ text: String) -> Span? {
         if let range = CIDR(addressOrRange: text)?.masked {
-            let last = range.address.bytes.enumerated().map { index, byte in
-                byte | UInt8.max >> max(0, range.prefixLength - index * 8)
-            }
-            return IPAddress(bytes: last).map { Span(first: range.address, last: $0) }
+            let last = range.address.number | ~(UInt128.max << range.hostBits)
+            return Span(first: range.address, last: IPAddress(number: last, family: range.family))
         }
         let ends = text.split(separator: "-", omittingEmptySubsequences: false).map { IPAddress(String($0)) }
         guard ends.count == 2, let first = ends[0], let last = ends[1] else { return nil }
@@ -39,9 +37,8 @@ package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
 
     /// Tests an address.
     package func contains(_ address: IPAddress) -> Bool {
-        self.spans.contains { span in
-            span.first.isIPv4 == address.isIPv4 && !address.bytes.lexicographicallyPrecedes(span.first.bytes)
-                && !span.last.bytes.lexicographicallyPrecedes(address.bytes)
+        self.spans.contains {
+            $0.first.isIPv4 == address.isIPv4 && ($0.first.number...$0.last.number).contains(address.number)
         }
     }
 
@@ -53,16 +50,7 @@ package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
     /// The addresses of one family, made as they are asked for.
     package func addresses(isIPv4: Bool) -> some Sequence<IPAddress> {
         self.spans.filter { $0.first.isIPv4 == isIPv4 }.lazy.flatMap { span in
-            sequence(first: span.first) { $0 == span.last ? nil : Self.successor(of: $0) }
+            (span.first.number...span.last.number).lazy.map { IPAddress(number: $0, family: span.first.family) }
         }
-    }
-
-    private static func successor(of address: IPAddress) -> IPAddress? {
-        var bytes = address.bytes
-        for index in bytes.indices.reversed() {
-            bytes[index] &+= 1
-            if bytes[index] != 0 { break }
-        }
-        return IPAddress(bytes: bytes)
     }
 }

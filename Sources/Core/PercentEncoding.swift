@@ -11,7 +11,7 @@ package enum PercentEncoding {
                 UInt8(ascii: "~"):
                 result.unicodeScalars.append(Unicode.Scalar(byte))
             case _ where others.utf8.contains(byte): result.unicodeScalars.append(Unicode.Scalar(byte))
-            default: result += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+            default: result += "%" + Hexadecimal.encode([byte]).uppercased()
             }
         }
         return result

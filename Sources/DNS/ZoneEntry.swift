@@ -119,9 +119,9 @@ struct ZoneEntry: Equatable, Sendable {
     init?(_ slice: DiscoveryV1.EndpointSlice) {
         let labels = slice.metadata.labels
         // Only that controller is bound to mark the slices of headless Services.
-        let isMarked = labels["endpointslice.kubernetes.io/managed-by"] == "endpointslice-controller.k8s.io"
+        let isMarked = slice.manager == DiscoveryV1.EndpointSlice.controllerName
         guard !isMarked || labels["service.kubernetes.io/headless"] != nil else { return nil }
-        self.init(service: labels["kubernetes.io/service-name"] ?? "", namespace: slice.metadata.namespace)
+        self.init(service: slice.service?.name ?? "", namespace: slice.metadata.namespace)
         for port in slice.ports {
             if let number = port.port { self.addPort(number, name: port.name ?? "", transport: port.protocol ?? "") }
         }

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import FoundationEssentials
 
@@ -25,7 +26,7 @@ package struct CertificateKey: Sendable {
     }
 
     /// The key in hexadecimal.
-    package var text: String { HashName.hexadecimal(self.bytes) }
+    package var text: String { Hexadecimal.encode(self.bytes) }
 
     /// Encrypts a text with a random nonce.
     package func seal(_ text: String) throws -> [UInt8] {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import SwiftASN1
 internal import X509
@@ -44,7 +45,7 @@ extension CertificateRequest {
             hash.update(data: key)
             let words = profile.organizations + [profile.commonName] + profile.usages.map(\.rawValue).sorted()
             for word in words { hash.update(data: Array("|\(word)".utf8)) }
-            return HashName.hexadecimal(hash.finalize().prefix(32))
+            return Hexadecimal.encode(hash.finalize().prefix(32))
         } catch {
             throw IdentityError(.invalidKey, "name a CSR for \(profile.commonName)", cause: error)
         }

@@ -64,7 +64,7 @@ package struct PeerCertificate: Hashable, Sendable {
         }
         var der = DER.Serializer()
         try der.serialize(certificate)
-        self.fingerprint = HashName.hexadecimal(SHA256.hash(data: der.serializedBytes))
+        self.fingerprint = Hexadecimal.encode(SHA256.hash(data: der.serializedBytes))
         self.commonName = commonName
         self.organizations = organizations
         var dnsNames: [String] = []

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import SwiftASN1
 internal import X509
@@ -13,7 +14,7 @@ package struct PublicKeyPin: Hashable, Sendable {
         do {
             return try PEMDocument.parseMultiple(pemString: bundle).map { document in
                 let key = try Certificate(pemDocument: document).publicKey.serializeAsPEM().derBytes
-                let hash = HashName.hexadecimal(SHA256.hash(data: key))
+                let hash = Hexadecimal.encode(SHA256.hash(data: key))
                 return PublicKeyPin(hash: "sha256:\(hash)", certificatePEM: document.pemString + "\n")
             }
         } catch {

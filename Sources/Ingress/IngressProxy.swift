@@ -11,10 +11,6 @@ internal import Wire
 package struct IngressProxy: Sendable {
     /// The interval at which HAProxy is looked after, and what has failed is tried again.
     private static let checkInterval = Duration.seconds(2)
-    private static let byService = ObjectIndex("service") { object in
-        let metadata = DiscoveryV1.EndpointSlice(underlying: object).metadata
-        return metadata.labels["kubernetes.io/service-name"].map { ["\(metadata.namespace)/\($0)"] } ?? []
-    }
 
     private let nodeName: String
     private let process: HAProxyProcess
@@ -73,7 +69,7 @@ package struct IngressProxy: Sendable {
         bell: Doorbell,
         events: EventRecorder
     ) async throws {
-        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [Self.byService])
+        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [.slicesByService])
         slices.onChange { _, _ in bell.ring() }
         var driver = HAProxyDriver(process: self.process, clock: self.clock)
         var published: (version: String, table: RoutingTable)?
@@ -94,7 +90,7 @@ package struct IngressProxy: Sendable {
                 if let table = published?.table {
                     let (local, ports) = (try HostLinks().addresses, Set(table.ports.map(\.number)))
                     try await driver.apply(table) { service in
-                        let own = slices.list(by: Self.byService, "\(service.namespace)/\(service.name)")
+                        let own = slices.list(by: .slicesByService, "\(service.namespace)/\(service.name)")
                         return ServerAddress.endpoints(of: service.port, in: own)
                             // HAProxy would connect to itself without end.
                             .filter { !ports.contains($0.port) || !local.contains($0.address.description) }

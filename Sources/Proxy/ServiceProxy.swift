@@ -16,7 +16,6 @@ package final class ServiceProxy: Sendable {
     private static let pauseMax = Duration.milliseconds(100)
     /// The initial and maximum backoff after a failed transaction.
     private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(30))
-    private static let byService = ObjectIndex("service") { ServiceTable.owner(of: $0[1]).map { ["\($0)"] } ?? [] }
 
     private struct State {
         var changed: Set<ObjectKey> = []
@@ -105,7 +104,10 @@ package final class ServiceProxy: Sendable {
         let sources = Sources(
             services: try informers.informer(),
             // No rule is made for the endpoints of a headless Service.
-            slices: try informers.informer(labelSelector: "!service.kubernetes.io/headless", indexes: [Self.byService])
+            slices: try informers.informer(
+                labelSelector: "!service.kubernetes.io/headless",
+                indexes: [.slicesByService]
+            )
         )
         sources.services.onChange { old, new in
             guard let key = (new ?? old).map({ ObjectKey($0.metadata) }) else { return }
@@ -116,7 +118,7 @@ package final class ServiceProxy: Sendable {
             }
         }
         sources.slices.onChange { old, new in
-            let keys = [old, new].compactMap { $0.flatMap { ServiceTable.owner(of: $0.metadata) } }
+            let keys = [old, new].compactMap { $0?.service }
             guard !keys.isEmpty else { return }
             self.queue { state in
                 state.changed.formUnion(keys)
@@ -244,7 +246,7 @@ package final class ServiceProxy: Sendable {
     }
 
     private func slices(of service: ObjectKey, in sources: Sources) -> [DiscoveryV1.EndpointSlice] {
-        sources.slices.list(by: Self.byService, "\(service)").map { slice in
+        sources.slices.list(by: .slicesByService, "\(service)").map { slice in
             let own = self.configuration.localSlices.first { ObjectKey($0.metadata) == ObjectKey(slice.metadata) }
             return own ?? slice
         }

@@ -4,8 +4,6 @@ internal import KubernetesClient
 
 /// Reads a Service and its EndpointSlices as the ports that rules are made for. Pure.
 struct ServiceTable {
-    /// The label that ties a slice to its service.
-    static let serviceNameLabel = "kubernetes.io/service-name"
     /// The label of a Service that another proxy serves.
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
     /// The default session affinity timeout.
@@ -14,11 +12,6 @@ struct ServiceTable {
     var nodeName: String
     /// The node's `topology.kubernetes.io/zone`.
     var zone: String?
-
-    /// The Service that a slice is of.
-    static func owner(of metadata: MetaV1.ObjectMeta) -> ObjectKey? {
-        metadata.labels[Self.serviceNameLabel].map { ObjectKey(namespace: metadata.namespace, name: $0) }
-    }
 
     /// The ports of a Service, for each of its cluster addresses.
     func ports(of service: CoreV1.Service, slices: [DiscoveryV1.EndpointSlice]) -> [ServicePort] {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 
 /// The listen address of a pod's shim.
@@ -16,7 +17,7 @@ struct SocketAddress: Equatable {
         // Two independent 64-bit FNV-1a sums: not secret, only far apart.
         let name = Array("\(instance)\u{0}\(namespace)\u{0}\(group)".utf8)
         let sums = [Self.sum(name, 0xcbf2_9ce4_8422_2325), Self.sum(name.reversed(), 0x9ae1_6a3b_2f90_404f)]
-        self.path = (directory ?? Self.usualDirectory) + "/" + sums.map(Self.hexadecimal).joined()
+        self.path = (directory ?? Self.usualDirectory) + "/" + sums.map(Hexadecimal.encode(word:)).joined()
     }
 
     /// As `start` prints it.
@@ -24,10 +25,5 @@ struct SocketAddress: Equatable {
 
     private static func sum(_ bytes: [UInt8], _ seed: UInt64) -> UInt64 {
         bytes.reduce(seed) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
-    }
-
-    private static func hexadecimal(_ value: UInt64) -> String {
-        let digits = String(value, radix: 16)
-        return String(repeating: "0", count: 16 - digits.count) + digits
     }
 }

@@ -28,7 +28,7 @@ struct ServiceTableTests {
         var slice = DiscoveryV1.EndpointSlice()
         slice.metadata.namespace = "default"
         slice.metadata.name = "web-1"
-        slice.metadata.labels = [ServiceTable.serviceNameLabel: "web"]
+        slice.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "web"]
         slice.addressType = "IPv4"
         var port = DiscoveryV1.EndpointPort()
         port.name = "http"

@@ -25,6 +25,7 @@ SMALL_VALUES = {
     "JSONValue": r"enum JSONValue\b",
     "Base64": r"enum Base64\b",
     "mount table": r"struct MountTable\b",
+    "hexadecimal bytes": r'< 16 \? "%?0"|enum Hexadecimal',
     "seeded generator": r"0x9E37_79B9_7F4A_7C15",
     "name alphabet": r"bcdfghjklmnpqrstvwxz",
 }

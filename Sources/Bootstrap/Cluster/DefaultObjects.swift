@@ -167,7 +167,7 @@ struct DefaultObjects: Sendable {
         DiscoveryV1.EndpointSlice {
             $0.metadata.namespace = "kube-system"
             $0.metadata.name = "kube-dns"
-            $0.metadata.labels = ["kubernetes.io/service-name": "kube-dns"]
+            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "kube-dns"]
             $0.addressType = self.options.serviceRange.family.rawValue
             $0.ports = [("dns", "UDP"), ("dns-tcp", "TCP")].map { name, transport in
                 DiscoveryV1.EndpointPort {

@@ -1,3 +1,5 @@
+internal import Core
+
 /// cel-go's `format` and `strings.quote`.
 enum CELFormatText {
     /// Replaces the clauses of a text: `%s`, `%d`, `%f`, `%e`, `%b`, `%x`, `%X`, `%o`, with a precision in some.
@@ -79,7 +81,7 @@ enum CELFormatText {
     ]
 
     private static func hexadecimal(_ bytes: [UInt8], uppercase: Bool) -> String {
-        bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16, uppercase: uppercase) }.joined()
+        uppercase ? Hexadecimal.encode(bytes).uppercased() : Hexadecimal.encode(bytes)
     }
 
     /// A value as text, as `%s` shows it; texts within lists and maps are quoted.

@@ -1,3 +1,5 @@
+internal import Core
+
 /// The encodings within a URL.
 enum CELURLText {
     /// The path with what may not stand in one escaped.
@@ -8,7 +10,7 @@ enum CELURLText {
             if byte < 0x80, Self.isPlain(byte) || "!$&'()*+,;=:@/%[]".unicodeScalars.contains(scalar) {
                 text.unicodeScalars.append(scalar)
             } else {
-                text += "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16, uppercase: true)
+                text += "%" + Hexadecimal.encode([byte]).uppercased()
             }
         }
         return text

@@ -168,7 +168,7 @@ struct Describer {
     }
 
     private func slices(of service: String, namespace: String) async throws -> [DiscoveryV1.EndpointSlice] {
-        let selection = ListOptions(labelSelector: "kubernetes.io/service-name=\(service)")
+        let selection = ListOptions(labelSelector: "\(DiscoveryV1.EndpointSlice.serviceNameLabel)=\(service)")
         let slices: ObjectList<DiscoveryV1.EndpointSlice> = try await self.session.client.list(
             namespace: namespace,
             selection

@@ -6,21 +6,12 @@ internal import Wire
 /// Keeps the endpoint slices of every service that selects pods.
 package struct EndpointSliceController: Controller {
     package static let name = "endpoint-slice-controller"
-    static let managedBy = "endpointslice-controller.k8s.io"
-    static let managedByLabel = "endpointslice.kubernetes.io/managed-by"
-    static let serviceLabel = "kubernetes.io/service-name"
-
-    /// Slices by the service that they are of.
-    static let byService = ObjectIndex("service") { message in
-        let metadata: MetaV1.ObjectMeta = message[1]
-        return metadata.labels[Self.serviceLabel].map { ["\(metadata.namespace)/\($0)"] } ?? []
-    }
 
     /// Makes the controller.
     package init() {}
 
     package var watches: [Watch<ObjectKey>] {
-        ServiceWatches.all + [.slices(managedBy: Self.managedBy)] + TopologyHints.watches
+        ServiceWatches.all + [.slices(managedBy: DiscoveryV1.EndpointSlice.controllerName)] + TopologyHints.watches
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
@@ -30,8 +21,8 @@ package struct EndpointSliceController: Controller {
             return Reconciliation()
         }
         let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
-        let present = world.list(DiscoveryV1.EndpointSlice.self, by: Self.byService, "\(key)").filter { slice in
-            slice.metadata.labels[Self.managedByLabel] == Self.managedBy && !slice.metadata.isDeleting
+        let present = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, "\(key)").filter { slice in
+            slice.manager == DiscoveryV1.EndpointSlice.controllerName && !slice.metadata.isDeleting
         }
         let types = service.families.map(\.rawValue)
         var writes: [Write] = []
@@ -53,15 +44,11 @@ package struct EndpointSliceController: Controller {
 extension Watch where Key == ObjectKey {
     /// The slices that a controller makes; the work is about their services.
     static func slices(managedBy controller: String) -> Watch {
-        Watch(DiscoveryV1.EndpointSlice.resource, indexes: [EndpointSliceController.byService]) { change, _ in
+        Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, _ in
             // Somebody may have taken the labels away by which it is found.
             let services = [change.old, change.new].compactMap { object -> ObjectKey? in
-                guard let metadata: MetaV1.ObjectMeta = object.map({ $0[1] }),
-                    metadata.labels[EndpointSliceController.managedByLabel] == controller
-                else { return nil }
-                return metadata.labels[EndpointSliceController.serviceLabel].map {
-                    ObjectKey(namespace: metadata.namespace, name: $0)
-                }
+                let slice = object.map(DiscoveryV1.EndpointSlice.init(underlying:))
+                return slice?.manager == controller ? slice?.service : nil
             }
             return Set(services).sorted()
         }

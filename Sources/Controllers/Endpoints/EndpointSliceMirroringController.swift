@@ -38,8 +38,8 @@ package struct EndpointSliceMirroringController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        var present = world.list(DiscoveryV1.EndpointSlice.self, by: EndpointSliceController.byService, "\(key)")
-            .filter { $0.metadata.labels[EndpointSliceController.managedByLabel] == Self.managedBy }
+        var present = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, "\(key)")
+            .filter { $0.manager == Self.managedBy }
         guard let endpoints = world.get(CoreV1.Endpoints.self, key), Self.isMirrored(endpoints),
             let service = world.get(CoreV1.Service.self, key), service.spec.selector.isEmpty
         else { return Reconciliation(present.map { .delete($0) }) }
@@ -124,8 +124,8 @@ package struct EndpointSliceMirroringController: Controller {
         slice.metadata.namespace = endpoints.metadata.namespace
         if present == nil { slice.metadata.generateName = "\(endpoints.metadata.name)-" }
         slice.metadata.labels = endpoints.metadata.labels
-        slice.metadata.labels[EndpointSliceController.serviceLabel] = endpoints.metadata.name
-        slice.metadata.labels[EndpointSliceController.managedByLabel] = Self.managedBy
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] = endpoints.metadata.name
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.managedByLabel] = Self.managedBy
         slice.metadata.annotations = endpoints.metadata.annotations.filter { !Self.notMirrored.contains($0.key) }
         slice.metadata.ownerReferences = [MetaV1.OwnerReference(controller: endpoints)]
         slice.addressType = group.addressType

@@ -72,8 +72,8 @@ struct SlicePlan {
         slice.metadata.namespace = self.service.metadata.namespace
         if present == nil { slice.metadata.generateName = "\(self.service.metadata.name)-" }
         slice.metadata.labels = self.service.metadata.labels
-        slice.metadata.labels[EndpointSliceController.serviceLabel] = self.service.metadata.name
-        slice.metadata.labels[EndpointSliceController.managedByLabel] = EndpointSliceController.managedBy
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] = self.service.metadata.name
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.managedByLabel] = DiscoveryV1.EndpointSlice.controllerName
         if self.service.isHeadless { slice.metadata.labels[CoreV1.Service.headlessLabel] = "" }
         slice.metadata.ownerReferences = [MetaV1.OwnerReference(controller: self.service)]
         slice.addressType = self.addressType

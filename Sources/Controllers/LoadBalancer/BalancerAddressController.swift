@@ -38,9 +38,8 @@ package struct BalancerAddressController: Controller {
         }
         let nodes = Watch<ObjectKey>.nodes(by: { BalancerNode($0) }) { _, world in Self.work(in: world) }
         guard self.supply == .nodes else { return [services, nodes] }
-        let byService = EndpointSliceController.byService
-        let slices = Watch(DiscoveryV1.EndpointSlice.resource, indexes: [byService]) { change, world in
-            let name = change.metadata.labels[EndpointSliceController.serviceLabel] ?? ""
+        let slices = Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, world in
+            let name = change.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? ""
             let service = world.get(CoreV1.Service.self, ObjectKey(namespace: change.metadata.namespace, name: name))
             return service?.spec.externalTrafficPolicy == "Local" ? Self.work(in: world) : []
         }

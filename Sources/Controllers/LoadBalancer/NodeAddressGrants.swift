@@ -89,7 +89,7 @@ struct NodeAddressGrants {
     /// The nodes with a ready endpoint.
     private static func hosts(of service: CoreV1.Service, _ world: borrowing World) -> Set<String> {
         let key = "\(service.metadata.namespace)/\(service.metadata.name)"
-        let slices = world.list(DiscoveryV1.EndpointSlice.self, by: EndpointSliceController.byService, key)
+        let slices = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, key)
         return Set(slices.flatMap(\.endpoints).filter { $0.conditions.ready != false }.compactMap(\.nodeName))
     }
 }

@@ -22,17 +22,15 @@ enum HAProxyText {
         let parts = text.utf8.filter { $0 >= 0x20 && $0 != 0x7F }.map { byte in
             if byte == UInt8(ascii: "%") { return "%%" }
             return Self.isPlain(byte) || byte == UInt8(ascii: "/")
-                ? String(Unicode.Scalar(byte)) : "\\x" + Self.hex(byte)
+                ? String(Unicode.Scalar(byte)) : "\\x" + Hexadecimal.encode([byte])
         }
         return parts.isEmpty ? "%[str()]" : parts.joined()
     }
 
     /// The end of an ACL that matches just these bytes.
     static func equals(_ text: String) -> String {
-        text.isEmpty ? "-m len 0" : "-m bin " + text.utf8.map(Self.hex).joined()
+        text.isEmpty ? "-m len 0" : "-m bin " + Hexadecimal.encode(text.utf8)
     }
-
-    private static func hex(_ byte: UInt8) -> String { (byte < 16 ? "0" : "") + String(byte, radix: 16) }
 
     private static func isPlain(_ byte: UInt8) -> Bool {
         switch Unicode.Scalar(byte) {

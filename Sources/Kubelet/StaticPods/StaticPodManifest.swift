@@ -68,9 +68,6 @@ enum StaticPodManifest {
             low = (low ^ UInt64(byte)) &* 0x100_0000_01b3
             high = (high ^ UInt64(byte) ^ low) &* 0x100_0000_01b3
         }
-        return [high, low].map { part in
-            let text = String(part, radix: 16)
-            return String(repeating: "0", count: 16 - text.count) + text
-        }.joined()
+        return Hexadecimal.encode(word: high) + Hexadecimal.encode(word: low)
     }
 }

@@ -1,3 +1,5 @@
+internal import Core
+
 /// Reads JSON text (RFC 8259) as Go's encoding/json does, and notes the keys that an object has twice.
 package struct JSONParser {
     /// Deeper nesting is refused: values are walked by recursion, and threads have bounded stacks.
@@ -263,7 +265,7 @@ package struct JSONParser {
             case 0x0A: "'\\n'"
             case 0x09: "'\\t'"
             case 0x0D: "'\\r'"
-            case 0..<0x20, 0x7F: "'\\x" + (byte < 16 ? "0" : "") + String(byte, radix: 16) + "'"
+            case 0..<0x20, 0x7F: "'\\x" + Hexadecimal.encode([byte]) + "'"
             default: "'" + String(Character(UnicodeScalar(byte))) + "'"
             }
         return JSONError(code: .syntax, message: "invalid character \(character) \(place)")

@@ -1,3 +1,5 @@
+internal import Core
+
 /// Texts as Go's encoding/json writes them, HTML characters escaped.
 extension [UInt8] {
     mutating func appendJSON(text: String) {
@@ -36,7 +38,7 @@ extension [UInt8] {
         case 13: return ("\\r", 1)
         case 9: return ("\\t", 1)
         case 0..<0x20, UInt8(ascii: "<"), UInt8(ascii: ">"), UInt8(ascii: "&"):
-            return ("\\u00" + (byte < 16 ? "0" : "") + String(byte, radix: 16), 1)
+            return ("\\u00" + Hexadecimal.encode([byte]), 1)
         case 0xE2 where index + 2 < utf8.count && utf8[index + 1] == 0x80 && utf8[index + 2] & 0xFE == 0xA8:
             // U+2028 and U+2029 end a line in JavaScript.
             return (utf8[index + 2] == 0xA8 ? "\\u2028" : "\\u2029", 3)

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 
 /// The SHA-256 of some content, as `sha256:` and 64 hexadecimal digits.
@@ -20,10 +21,7 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
     }
 
     init(_ digest: SHA256.Digest) {
-        self.hex = digest.map { byte in
-            let text = String(byte, radix: 16)
-            return byte < 16 ? "0" + text : text
-        }.joined()
+        self.hex = Hexadecimal.encode(digest)
     }
 
     package init(from decoder: any Decoder) throws {

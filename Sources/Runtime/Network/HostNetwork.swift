@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import KubernetesAPI
 internal import Linux
@@ -38,11 +39,9 @@ struct HostNetwork {
 
     /// The chain in which the CNI portmap plugin forwards a pod's host ports, if iptables uses the nftables backend.
     static func portChain(network: String, sandboxID: String) -> String {
-        let digits = SHA512.hash(data: Array((network + sandboxID).utf8)).map { byte in
-            (byte < 16 ? "0" : "") + String(byte, radix: 16)
-        }
+        let digits = Hexadecimal.encode(SHA512.hash(data: Array((network + sandboxID).utf8)))
         // A chain's name has 28 letters at most.
-        return String(("CNI-DN-" + digits.joined()).prefix(28))
+        return String(("CNI-DN-" + digits).prefix(28))
     }
 
     private static func readChains() throws(SyscallError) -> Set<String> {

@@ -1,3 +1,4 @@
+internal import Identity
 internal import JWTKit
 
 extension SignedTokens {
@@ -141,15 +142,13 @@ extension SignedTokens {
         _ body: (_ block: String, _ label: String) throws -> Key
     ) throws(StoreError) -> Key? {
         guard let text else { return nil }
-        guard let found = text.firstMatch(of: /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/) else {
-            throw Self.refusal("\(option) is not in PEM")
-        }
+        guard let block = PEMBlock.all(in: text).first else { throw Self.refusal("\(option) is not in PEM") }
         do {
-            return try body(String(found.output.0), String(found.output.1))
+            return try body(block.text, block.label)
         } catch {
             // The cause is left out: it may quote the key.
             throw Self.refusal(
-                "\(option) is not a valid \(method.family) for \(method.rawValue), found: \(found.output.1)"
+                "\(option) is not a valid \(method.family) for \(method.rawValue), found: \(block.label)"
             )
         }
     }

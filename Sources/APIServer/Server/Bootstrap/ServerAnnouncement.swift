@@ -80,7 +80,7 @@ struct ServerAnnouncement: Sendable {
         DiscoveryV1.EndpointSlice {
             $0.metadata.name = Self.name
             $0.metadata.namespace = Self.namespace
-            $0.metadata.labels = ["kubernetes.io/service-name": Self.name]
+            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: Self.name]
             $0.addressType = (IPAddress(self.address)?.family ?? .ipv4).rawValue
             $0.endpoints = addresses.map { address in
                 DiscoveryV1.Endpoint {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import KubernetesAPI
 internal import Transport
@@ -51,10 +52,7 @@ struct DiscoveryEndpoint: Sendable {
             let text = String(decoding: bytes, as: UTF8.self)
             bytes = Array(text.replacing("apidiscovery.k8s.io/v2\"", with: "apidiscovery.k8s.io/v2beta1\"").utf8)
         }
-        let tag =
-            "\""
-            + SHA512.hash(data: bytes).prefix(32).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-            .uppercased() + "\""
+        let tag = "\"\(Hexadecimal.encode(SHA512.hash(data: bytes).prefix(32)).uppercased())\""
         let isKnown = request.headers.first("if-none-match") == tag
         var response = ServerResponse(
             status: isKnown ? 304 : 200,

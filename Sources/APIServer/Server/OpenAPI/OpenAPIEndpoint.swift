@@ -1,3 +1,4 @@
+internal import Core
 internal import Crypto
 internal import KubernetesAPI
 internal import Synchronization
@@ -134,7 +135,7 @@ final class OpenAPIEndpoint: Sendable {
     }
 
     private static func tag(_ bytes: [UInt8]) -> String {
-        SHA256.hash(data: bytes).map { ($0 < 16 ? "0" : "") + String($0, radix: 16, uppercase: true) }.joined()
+        Hexadecimal.encode(SHA256.hash(data: bytes)).uppercased()
     }
 
     private func answer(_ document: Document, type: String, request: ServerRequest) -> ServerResponse {

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
@@ -123,7 +124,7 @@ enum RequestBody {
             let text = String(decoding: bytes.prefix(shownMax), as: UTF8.self)
             return bytes.count > shownMax ? text + " ..." : text
         }
-        let text = bytes.prefix(shownMax).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+        let text = Hexadecimal.encode(bytes.prefix(shownMax))
         return bytes.count > shownMax ? text + " ..." : text
     }
 }
