@@ -5,7 +5,7 @@ internal import SwiftASN1
 internal import X509
 
 /// Issues certificates for keys of ECDSA P-256. A value: hold it where the key may be, pass `certificatePEM` elsewhere.
-package struct CertificateAuthority: Sendable {
+package final class CertificateAuthority: Sendable {
     /// The CA bundle that peers trust: this CA's certificate, then others, such as those of its parent CAs.
     package let certificatePEM: String
     /// The authority's private key. Whoever has it can be anybody in the cluster.
@@ -15,7 +15,7 @@ package struct CertificateAuthority: Sendable {
     private let others: [Certificate]
 
     /// Makes an authority with a new key, by default for ten years.
-    package init(
+    package convenience init(
         commonName: String,
         now: Instant,
         validity: Duration = .seconds(10 * 365 * 86_400)
@@ -25,7 +25,7 @@ package struct CertificateAuthority: Sendable {
 
     /// Makes an authority whose certificate is valid from one moment to another.
     /// - Parameter privateKeyPEM: the key of an authority whose certificate was lost; nil for a new key.
-    package init(
+    package convenience init(
         commonName: String,
         privateKeyPEM: String? = nil,
         from start: Instant,

@@ -3,11 +3,27 @@ internal import Linux
 internal import Logging
 
 /// The kubelet's configuration, node, runtime and clock. Every part may use it, so it holds no part.
-struct KubeletContext: Sendable {
+final class KubeletContext: Sendable {
     let cri: CRIClient
     let configuration: Kubelet.Configuration
     let node: NodeFacts
     let system: any SystemCalls
     let clock: any WallClock
     let logger: Logger
+
+    init(
+        cri: CRIClient,
+        configuration: Kubelet.Configuration,
+        node: NodeFacts,
+        system: any SystemCalls,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.cri = cri
+        self.configuration = configuration
+        self.node = node
+        self.system = system
+        self.clock = clock
+        self.logger = logger
+    }
 }

@@ -2,18 +2,51 @@ internal import KubernetesAPI
 internal import Wire
 
 /// A request for a resource, with what its path and query name looked up.
-struct ResourceCall: Sendable {
+///
+/// A class, as nearly everything that serves a request holds it: as a value of 900 bytes it filled their task frames.
+final class ResourceCall: Sendable {
     /// The resource in the version that was asked for.
-    var definition: ResourceDefinition
+    let definition: ResourceDefinition
     /// The storage codec: the resource's encoding and location in the store.
-    var codec: StorageCodec
-    var request: ServerRequest
+    let codec: StorageCodec
+    let request: ServerRequest
     /// "" for cluster-scoped resources, and for collections over all namespaces.
-    var namespace: String
+    let namespace: String
     /// "" for collections.
-    var name: String
+    let name: String
     /// "" for the object itself.
-    var subresource = ""
+    let subresource: String
+
+    init(
+        definition: ResourceDefinition,
+        codec: StorageCodec,
+        request: ServerRequest,
+        namespace: String,
+        name: String,
+        subresource: String
+    ) {
+        self.definition = definition
+        self.codec = codec
+        self.request = request
+        self.namespace = namespace
+        self.name = name
+        self.subresource = subresource
+    }
+
+    /// The same call for the object that a subresource is of.
+    var withoutSubresource: ResourceCall { self.addressed(toNamespace: self.namespace, name: self.name) }
+
+    /// The same request for another object of the resource.
+    func addressed(toNamespace namespace: String, name: String) -> ResourceCall {
+        ResourceCall(
+            definition: self.definition,
+            codec: self.codec,
+            request: self.request,
+            namespace: namespace,
+            name: name,
+            subresource: ""
+        )
+    }
 
     var groupResource: GroupResource { self.definition.groupResource }
     var query: QueryParameters { self.request.query }

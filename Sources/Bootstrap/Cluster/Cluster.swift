@@ -10,7 +10,7 @@ internal import Transport
 /// The control plane and its node in this process.
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
-struct Cluster: Sendable {
+final class Cluster: Sendable {
     let options: ClusterOptions
     let layout: ClusterLayout
     let identity: ClusterIdentity

@@ -93,7 +93,7 @@ struct NodeComponents: Sendable {
             return
         }
         try await self.console.step("pods of the former pod CIDR") {
-            try await RuntimeShutdown.run(self.layout.runtimeConfiguration, logger: self.logger)
+            try await RuntimeShutdown.run(self.options.runtimeConfiguration, logger: self.logger)
             try await PodBridge(options: self.options).remove()
         }
     }
@@ -158,7 +158,7 @@ struct NodeComponents: Sendable {
 
     private func runRuntime(_ attachments: AttachedPods?) async throws {
         try await self.keepNetworkConfiguration()
-        var configuration = self.layout.runtimeConfiguration
+        var configuration = self.options.runtimeConfiguration
         configuration.networkObserver = attachments.map(NetworkPolicyGate.init)
         try await RuntimeService(configuration, clock: self.clock, logger: self.logger.of("runtime")).run()
     }

@@ -83,7 +83,7 @@ struct Preflight {
         switch check {
         case .programs:
             let cgroups = CgroupLayout(try LinuxSystemCalls().mountTable())
-            return layout.runtimeConfiguration.missingPrograms(cgroups)
+            return self.options.runtimeConfiguration.missingPrograms(cgroups)
         case .hostname:
             return NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
         case .kernel:

@@ -26,7 +26,7 @@ struct ClusterTeardown {
         }
         let lock = Self.lock(layout)
         try await self.console.step("pods") {
-            try await RuntimeShutdown.run(layout.runtimeConfiguration, logger: self.logger)
+            try await RuntimeShutdown.run(self.options.runtimeConfiguration, logger: self.logger)
         }
         try await self.restoreHost(layout)
         self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
@@ -39,7 +39,7 @@ struct ClusterTeardown {
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
-            try await RuntimeReset.run(layout.runtimeConfiguration, keepsFiles: true, logger: self.logger)
+            try await RuntimeReset.run(self.options.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
         try await self.restoreHost(layout)
         let left = try await self.console.step("files") { try self.removeFiles() }

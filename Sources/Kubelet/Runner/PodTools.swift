@@ -2,18 +2,36 @@ internal import Core
 internal import KubernetesClient
 
 /// The managers that set a pod up and tear it down. Only `Runner/` uses them as a whole.
-struct PodTools: Sendable {
+final class PodTools: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
     /// The device and CPU managers.
-    var resources: ResourceManager?
+    let resources: ResourceManager?
     /// Nil without the feature gate DynamicResourceAllocation.
-    var claims: ClaimManager?
-    var csi: CSIMounter?
+    let claims: ClaimManager?
+    let csi: CSIMounter?
     /// Nil where the runtime makes pods' cgroups.
-    var cgroups: PodCgroups?
+    let cgroups: PodCgroups?
     let users: UserNamespaces
     /// Rung to have the node's status reported at once.
     let news = Doorbell()
     let counters = KubeletCounters()
+
+    init(
+        context: KubeletContext,
+        cluster: any PodCluster,
+        resources: ResourceManager? = nil,
+        claims: ClaimManager? = nil,
+        csi: CSIMounter? = nil,
+        cgroups: PodCgroups? = nil,
+        users: UserNamespaces
+    ) {
+        self.context = context
+        self.cluster = cluster
+        self.resources = resources
+        self.claims = claims
+        self.csi = csi
+        self.cgroups = cgroups
+        self.users = users
+    }
 }

@@ -119,8 +119,12 @@ struct AvailabilityLoop: Sendable {
     private func note(_ outcome: AvailabilityCheck.Outcome, of service: APIService) async throws {
         let known = service.status.conditions.first { $0.type == APIService.available }
         guard known.map(AvailabilityCheck.Outcome.init) != outcome else { return }
-        var call = try self.service.internalCall(APIService.self, namespace: "", name: service.metadata.name)
-        call.subresource = "status"
+        let call = try self.service.internalCall(
+            APIService.self,
+            namespace: "",
+            name: service.metadata.name,
+            subresource: "status"
+        )
         let now = MetaV1.Time(self.service.clock.now())
         _ = try await self.service.change(call) { old in
             var object = APIService(underlying: old)

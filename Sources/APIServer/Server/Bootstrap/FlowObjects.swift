@@ -63,8 +63,12 @@ struct FlowObjects: Sendable {
             let known = schema.status.conditions.first { $0.type == Self.dangling }
             guard known?.status != (isThere ? "False" : "True") else { continue }
             let name = schema.metadata.name
-            var call = try self.service.internalCall(FlowControlV1.FlowSchema.self, namespace: "", name: name)
-            call.subresource = "status"
+            let call = try self.service.internalCall(
+                FlowControlV1.FlowSchema.self,
+                namespace: "",
+                name: name,
+                subresource: "status"
+            )
             let now = MetaV1.Time(self.service.clock.now())
             _ = try await self.service.change(call) { old in
                 var object = FlowControlV1.FlowSchema(underlying: old)

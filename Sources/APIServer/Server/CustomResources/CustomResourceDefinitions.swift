@@ -132,8 +132,7 @@ final class CustomResourceDefinitions: Sendable {
         let status = DefinitionStatus.accepting(definition, among: others, now: now)
         guard status != definition.status else { return }
         self.anticipate(status, of: definition)
-        var call = try self.service.internalCall(Definition.self, namespace: "", name: name)
-        call.subresource = "status"
+        let call = try self.service.internalCall(Definition.self, namespace: "", name: name, subresource: "status")
         _ = try await self.objects.update(namespace: "", name: name) { old in
             var current = Definition(underlying: old)
             guard current.metadata.deletionTimestamp == nil else { return .none }

@@ -156,9 +156,7 @@ extension ResourceService {
         var deleted: [Message] = []
         for value in page.items {
             let object = try call.codec.decode(value)
-            var single = call
-            single.namespace = object.objectMeta.namespace
-            single.name = object.objectMeta.name
+            let single = call.addressed(toNamespace: object.objectMeta.namespace, name: object.objectMeta.name)
             do {
                 try await self.delete(single, request)
                 deleted.append(object)

@@ -9,19 +9,31 @@ extension ResourceService {
     static let user = User(name: "system:apiserver", groups: [User.mastersGroup, User.authenticatedGroup])
 
     /// A call as if a client had made it.
-    func internalCall<T: TypedMessage>(_ type: T.Type, namespace: String, name: String) throws -> ResourceCall {
+    /// - Parameter request: that of the client on whose behalf it is made; nil for the server's own.
+    func internalCall<T: TypedMessage>(
+        _ type: T.Type,
+        namespace: String,
+        name: String,
+        subresource: String = "",
+        for request: ServerRequest? = nil
+    ) throws -> ResourceCall {
         guard let definition = self.resources.resource(of: T.groupVersionKind),
             let codec = self.stored.codec(of: definition)
         else { throw StatusError.unknownPath }
-        var request = ServerRequest(method: "POST", target: "/?fieldManager=kube-apiserver", time: self.clock.now())
-        request.user = Self.user
         return ResourceCall(
             definition: definition,
             codec: codec,
-            request: request,
+            request: request ?? self.ownRequest,
             namespace: namespace,
-            name: name
+            name: name,
+            subresource: subresource
         )
+    }
+
+    private var ownRequest: ServerRequest {
+        var request = ServerRequest(method: "POST", target: "/?fieldManager=kube-apiserver", time: self.clock.now())
+        request.user = Self.user
+        return request
     }
 
     /// Creates an object unless there is one of its name.

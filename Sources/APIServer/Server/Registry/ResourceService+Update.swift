@@ -95,8 +95,7 @@ extension ResourceService {
 
     /// An object is gone: others may have what it held.
     func release(_ object: Message, _ call: ResourceCall) async {
-        var call = call
-        call.subresource = ""
+        let call = call.withoutSubresource
         await self.admission.settle(
             AdmissionAttributes(operation: .delete, call: call, object: object, old: object, isDryRun: false)
         )

@@ -68,12 +68,7 @@ final class ResourceService: Sendable {
     }
 
     func encoder(_ call: ResourceCall, _ representation: Representation) -> ObjectEncoder {
-        ObjectEncoder(
-            definition: call.definition,
-            codec: call.codec,
-            representation: representation,
-            clock: self.clock
-        )
+        ObjectEncoder(call: call, representation: representation, clock: self.clock)
     }
 
     func makeUID() -> String {

@@ -12,7 +12,7 @@ struct ListEncoder: Sendable {
     init(encoder: ObjectEncoder) {
         self.encoder = encoder
         self.writer = ListWriter(
-            definition: encoder.definition,
+            definition: encoder.call.definition,
             representation: encoder.representation,
             now: encoder.clock.now()
         )
@@ -29,7 +29,9 @@ struct ListEncoder: Sendable {
 
     /// A list of objects that were made, not read.
     func encode(_ objects: [Message], revision: Int64) -> ByteBuffer {
-        let items = objects.map { self.writer.item(VersionConversion.convert($0, to: self.encoder.definition.schema)) }
+        let items = objects.map {
+            self.writer.item(VersionConversion.convert($0, to: self.encoder.call.definition.schema))
+        }
         return self.writer.list(items, MetaV1.ListMeta { $0.resourceVersion = String(revision) })
     }
 
@@ -37,7 +39,7 @@ struct ListEncoder: Sendable {
     func item(_ stored: StoredValue) throws -> ListItem {
         if self.encoder.passesThrough, let item = ListItem(stored) { return item }
         if let text = self.encoder.text(of: stored, withTypeMeta: false) { return ListItem(text: text) }
-        let object = try self.encoder.codec.decode(stored)
-        return self.writer.item(VersionConversion.convert(object, to: self.encoder.definition.schema))
+        let object = try self.encoder.call.codec.decode(stored)
+        return self.writer.item(VersionConversion.convert(object, to: self.encoder.call.definition.schema))
     }
 }

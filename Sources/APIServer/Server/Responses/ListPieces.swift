@@ -40,7 +40,7 @@ struct ListPieces: ResponsePieces {
             guard encoder.writer.startsWithLength else { continue }
             for value in values { itemBytes += try encoder.item(value).count }
         }
-        let isTranscoded = encoder.encoder.wantsStoredVersion && encoder.encoder.definition.custom == nil
+        let isTranscoded = encoder.encoder.wantsStoredVersion && encoder.encoder.call.definition.custom == nil
         self.areShown = encoder.writer.startsWithLength ? areShown : isTranscoded
         let metadata = MetaV1.ListMeta {
             $0.resourceVersion = String(reader.revision)
@@ -74,7 +74,7 @@ struct ListPieces: ResponsePieces {
             return try await self.reader.show { ListItem.write($0, revision: $1, to: &buffer) } ? buffer : nil
         }
         var (reader, areReadable) = (self.reader, true)
-        var json = ProtobufJSONEncoder(self.encoder.encoder.definition.schema)
+        var json = ProtobufJSONEncoder(self.encoder.encoder.call.definition.schema)
         let isShown = try await reader.show { value, revision in
             guard areReadable, let raw = StoredEnvelope.places(in: value)?.raw else {
                 areReadable = false

@@ -6,9 +6,7 @@ internal import Wire
 
 /// Writes objects of one resource as a client asked for them.
 struct ObjectEncoder: Sendable {
-    /// The resource in the version to answer in.
-    let definition: ResourceDefinition
-    let codec: StorageCodec
+    let call: ResourceCall
     var representation: Representation
     /// Ages in tables are told by it.
     let clock: any WallClock
@@ -18,7 +16,7 @@ struct ObjectEncoder: Sendable {
 
     /// The object itself is wanted, in the version that is stored.
     var wantsStoredVersion: Bool {
-        self.representation.form == .object && self.codec.definition.schema == self.definition.schema
+        self.representation.form == .object && self.call.codec.definition.schema == self.call.definition.schema
     }
 
     /// A stored object, enveloped where the encoding is protobuf.
@@ -35,7 +33,7 @@ struct ObjectEncoder: Sendable {
         if let text = self.text(of: stored, revision: revision, withTypeMeta: true) {
             return MessageBytes.finish(text, self.representation)
         }
-        return try self.encode(try self.codec.decode(stored, revision: revision))
+        return try self.encode(try self.call.codec.decode(stored, revision: revision))
     }
 
     /// A stored object's JSON straight from its bytes; nil where another form is wanted, or a decoder has to see it.
@@ -43,13 +41,13 @@ struct ObjectEncoder: Sendable {
         guard self.representation.encoding != .protobuf, self.wantsStoredVersion else { return nil }
         let version = revision ?? stored.modRevision
         guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else {
-            let apiVersion = self.definition.apiVersion
-            return self.definition.custom?
+            let apiVersion = self.call.definition.apiVersion
+            return self.call.definition.custom?
                 .text(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version)
         }
         let suffix = StoredEnvelope.resourceVersionSuffix(version)
         return ProtobufJSONEncoder.encode(
-            self.definition.schema,
+            self.call.definition.schema,
             stored.value[raw],
             appending: suffix,
             withTypeMeta: withTypeMeta
@@ -58,8 +56,8 @@ struct ObjectEncoder: Sendable {
 
     /// An object in the stored version.
     func encode(_ object: Message) throws -> [UInt8] {
-        let served = VersionConversion.convert(object, to: self.definition.schema)
-        return self.definition.encode(served, self.representation, now: self.clock.now())
+        let served = VersionConversion.convert(object, to: self.call.definition.schema)
+        return self.call.definition.encode(served, self.representation, now: self.clock.now())
     }
 
     /// Any kind's message.

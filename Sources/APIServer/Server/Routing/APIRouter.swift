@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Transport
 
 /// The way of a request through the server: who is it, is there room for it, may they, and who answers.
-struct APIRouter: Sendable {
+final class APIRouter: Sendable {
     let gate: StartGate
     let authenticator: Authenticator
     let authorizer: any Authorizer
@@ -19,6 +19,38 @@ struct APIRouter: Sendable {
     let issuer: IssuerEndpoint
     let openAPI: OpenAPIEndpoint
     let metrics: MetricsEndpoint
+
+    init(
+        gate: StartGate,
+        authenticator: Authenticator,
+        authorizer: any Authorizer,
+        audit: AuditTrail?,
+        flow: FlowController?,
+        counts: ObjectCounts,
+        aggregated: AggregatedEndpoint?,
+        customMetrics: CustomMetricsEndpoint,
+        resources: ResourceEndpoint,
+        discovery: DiscoveryEndpoint,
+        health: HealthEndpoint,
+        issuer: IssuerEndpoint,
+        openAPI: OpenAPIEndpoint,
+        metrics: MetricsEndpoint
+    ) {
+        self.gate = gate
+        self.authenticator = authenticator
+        self.authorizer = authorizer
+        self.audit = audit
+        self.flow = flow
+        self.counts = counts
+        self.aggregated = aggregated
+        self.customMetrics = customMetrics
+        self.resources = resources
+        self.discovery = discovery
+        self.health = health
+        self.issuer = issuer
+        self.openAPI = openAPI
+        self.metrics = metrics
+    }
 
     func respond(_ request: ServerRequest, peer: PeerIdentity) async -> ServerResponse {
         var response = await self.answer(request, peer)

@@ -26,8 +26,12 @@ struct PodBinding: Sendable {
                 [.notSupported("target.kind", binding.target.kind, ["Node", ""])]
             )
         }
-        var podCall = try self.service.internalCall(CoreV1.Pod.self, namespace: call.namespace, name: name)
-        podCall.request = call.request
+        let podCall = try self.service.internalCall(
+            CoreV1.Pod.self,
+            namespace: call.namespace,
+            name: name,
+            for: call.request
+        )
         let isDryRun = call.isDryRun()
         _ = try await self.service.objects(of: podCall)
             .update(namespace: call.namespace, name: name, isDryRun: isDryRun) { object in

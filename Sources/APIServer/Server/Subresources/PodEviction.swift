@@ -21,8 +21,12 @@ struct PodEviction: Sendable {
         guard eviction.metadata.name == call.name else {
             throw StatusError.badRequest("name in URL does not match name in Eviction object")
         }
-        var podCall = try self.service.internalCall(CoreV1.Pod.self, namespace: call.namespace, name: call.name)
-        podCall.request = call.request
+        let podCall = try self.service.internalCall(
+            CoreV1.Pod.self,
+            namespace: call.namespace,
+            name: call.name,
+            for: call.request
+        )
         var pod = try await self.pod(podCall)
         var request = DeletionRequest()
         let options = eviction.deleteOptions ?? MetaV1.DeleteOptions()

@@ -46,8 +46,7 @@ struct ScaleEndpoint: Sendable {
         _ call: ResourceCall,
         _ edit: (AutoscalingV1.Scale) throws -> AutoscalingV1.Scale
     ) async throws -> AutoscalingV1.Scale {
-        var main = call
-        main.subresource = ""
+        let main = call.withoutSubresource
         let updated = try await self.service.change(main, noting: "scale") { object in
             let old = try Self.scale(of: object, call)
             return try Self.setting(try await self.admitted(try edit(old), from: old, call), in: object, call)
@@ -65,8 +64,7 @@ struct ScaleEndpoint: Sendable {
 
     /// Server-side apply, which sees of the workload's managed fields those of the number of replicas.
     private func apply(_ patch: ApplyPatch, _ call: ResourceCall) async throws -> AutoscalingV1.Scale {
-        var main = call
-        main.subresource = ""
+        let main = call.withoutSubresource
         let tracking = FieldTracking(call, now: self.service.clock.now())
         let updated = try await self.service.rewrite(main, isAdmitted: true) { object in
             let shared = ScaleFields(

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// Finds who serves a subresource, or a resource that is asked and not stored.
-struct SubresourceRouter: Sendable {
+final class SubresourceRouter: Sendable {
     let service: ResourceService
     let tokens: TokenEndpoint
     let reviews: ReviewEndpoint
@@ -11,6 +11,26 @@ struct SubresourceRouter: Sendable {
     let proxies: ProxyEndpoint
     let components: ComponentStatusEndpoint
     let metrics: ResourceMetricsEndpoint
+
+    init(
+        service: ResourceService,
+        tokens: TokenEndpoint,
+        reviews: ReviewEndpoint,
+        logs: PodLogEndpoint,
+        streams: PodStreamEndpoint,
+        proxies: ProxyEndpoint,
+        components: ComponentStatusEndpoint,
+        metrics: ResourceMetricsEndpoint
+    ) {
+        self.service = service
+        self.tokens = tokens
+        self.reviews = reviews
+        self.logs = logs
+        self.streams = streams
+        self.proxies = proxies
+        self.components = components
+        self.metrics = metrics
+    }
 
     /// Resources that are not stored: reviews, bindings, the health of components, and what nodes and pods use. Nil
     /// when the request is for none of them.
@@ -29,9 +49,7 @@ struct SubresourceRouter: Sendable {
         }
         let representation = try Self.representation(request, forms: [.partialMetadata])
         try WriteQuery.check(request)
-        let pods = try self.service.internalCall(CoreV1.Pod.self, namespace: info.namespace, name: "")
-        var call = pods
-        call.request = request
+        let call = try self.service.internalCall(CoreV1.Pod.self, namespace: info.namespace, name: "", for: request)
         let body = try await RequestBody.decode(request, as: definition.schema)
         if let binding = body.object.as(CoreV1.Binding.self) {
             try await PodBinding(service: self.service).bind(binding, call)
@@ -126,7 +144,7 @@ struct SubresourceRouter: Sendable {
 
     private static func created(
         _ representation: Representation,
-        _ status: MetaV1.Status = Self.success
+        _ status: MetaV1.Status = SubresourceRouter.success
     ) -> ServerResponse {
         ServerResponse(
             status: 201,

@@ -117,8 +117,8 @@ struct WatchSession: Sendable {
         let key = WatchCacheEvent.EncodingKey(
             type: type,
             representation: self.encoder.representation,
-            apiVersion: self.encoder.definition.apiVersion,
-            custom: self.encoder.definition.custom
+            apiVersion: self.encoder.call.definition.apiVersion,
+            custom: self.encoder.call.definition.custom
         )
         let frame = try event.encoding(key) {
             let value = isPrevious ? event.previousValue : event.currentValue
@@ -166,7 +166,7 @@ struct WatchSession: Sendable {
 
     /// An empty list of what is watched, which clients fill with the initial events.
     private func blueprint() -> [UInt8] {
-        let definition = self.encoder.definition
+        let definition = self.encoder.call.definition
         let isPartial = self.encoder.representation.form == .partialMetadata
         let partial = Message(MetaV1.PartialObjectMetadataList.schema)
         let list = isPartial ? partial : definition.emptyList ?? partial

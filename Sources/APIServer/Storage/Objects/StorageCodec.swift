@@ -3,7 +3,7 @@ internal import Store
 internal import Wire
 
 /// Turns the objects of one resource into stored bytes and back.
-struct StorageCodec: Sendable {
+final class StorageCodec: Sendable {
     /// Lists, events and reviews wrap an object in a few more levels.
     private static let depthMax = JSONParser.depthMax - 8
 
