@@ -1,28 +1,38 @@
 # What each target does is said by `make help`. A fresh Debian 12 with Swift 6.3 at /opt/swift is all it needs.
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
+.DELETE_ON_ERROR:
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
 RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy busybox-static ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libtomlplusplus-dev pkg-config crun $(RUN_PACKAGES)
+    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config crun $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
+# The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
+SWIFT := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always swift
 # The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.
 LINE_TABLES := -debug-info-format none -Xswiftc -gline-tables-only
+# Headers of the C++ library, precompiled once for each level of optimization.
+precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
 # Nothing reads the index, and of what debuggers can know the lines are enough: a fourth of the build's time.
-DEBUG_FLAGS := --disable-index-store $(LINE_TABLES)
+DEBUG_FLAGS := --disable-index-store $(LINE_TABLES) $(call precompiled,O0)
 # For a machine that builds only once: a fourth less to compile, but each edit compiles its whole module anew.
 ifdef WHOLE_MODULES
 DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
 endif
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
-RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES)
+RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES) $(call precompiled,O2)
+# With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
+HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
+RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections \
+    -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/hot-symbols' -Xlinker --no-warn-symbol-ordering \
+    -Xlinker '--script=$(CURDIR)/Sources/Packaging/unnamed-functions.ld'
 UP_FLAGS ?=
 
-.PHONY: help deps test-deps build release package test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package hot-symbols test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -43,19 +53,36 @@ define install
 	    $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$${missing[@]}"; fi
 endef
 
+# Made at each build, as a new libstdc++ may have old dates; replaced only if it differs, or all C++ would be built anew.
+.build/headers/%.pch: deps
+	@mkdir -p $(@D) && clang -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
+	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@.new
+	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
+
+# The package manager does not know that the program's layout depends on these.
+.build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
+	@mkdir -p $(@D) && rm -f .build/release/martlet && gzip -dc $< > $@
+
+build test generate simulate: .build/headers/O0.pch
+release: .build/headers/O2.pch .build/hot-symbols
+
 build: deps ## Build everything for debugging.
-	swift build $(DEBUG_FLAGS)
+	$(SWIFT) build $(DEBUG_FLAGS)
 
 release: deps ## Build the programs for use.
-	@[ -e .build/release/martlet ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
-	    "modules: about 35 minutes of processor time, of which $$(nproc) cores share most."
-	swift build $(RELEASE_FLAGS) --product martlet
-	swift build $(RELEASE_FLAGS) --product mctl
-	swift build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
+	@[ -e .build/release/mctl ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
+	    "modules: 35 to 45 minutes of processor time, of which $$(nproc) cores share most."
+	$(SWIFT) build $(RELEASE_FLAGS) --product martlet
+	$(SWIFT) build $(RELEASE_FLAGS) --product mctl
+	$(SWIFT) build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
 
 package: release ## Make a Debian package and an archive for /usr/local in .build/package.
 	$(call install,dpkg-dev jq)
 	Sources/Packaging/package.sh .build/release .build/package $(RUN_PACKAGES)
+
+hot-symbols: release ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
+	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
+	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
 
 lint: ## Hold the sources against .swift-format.
 	swift format lint --strict --parallel --recursive $(FORMATTED)
@@ -64,7 +91,7 @@ format: ## Format the sources in place.
 	swift format format --in-place --parallel --recursive $(FORMATTED)
 
 test: test-deps lint ## Build and run every test; the ten slowest are named at the end.
-	swift build --build-tests $(DEBUG_FLAGS)
+	$(SWIFT) build --build-tests $(DEBUG_FLAGS)
 	Tests/run.sh
 
 test-long: export MARTLET_LONG_TESTS = 1
@@ -76,7 +103,7 @@ PLUGIN ?= .build/debug/protoc-gen-martlet
 PROTOS = $(shell cd Protos && find . -name '*.proto' -not -path './martlet/*' -printf '%P\n' | LC_ALL=C sort)
 
 generate: deps ## Make Generated/ from Protos/ again.
-	[ "$(GENERATED)" != Generated ] || swift build $(DEBUG_FLAGS) --product protoc-gen-martlet
+	[ "$(GENERATED)" != Generated ] || $(SWIFT) build $(DEBUG_FLAGS) --product protoc-gen-martlet
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/Descriptors $(GENERATED)/Messages
 	protoc-c -IProtos -I/usr/include --c_out=$(GENERATED)/Descriptors \
 	    google/protobuf/descriptor.proto martlet/options.proto martlet/plugin.proto
@@ -90,7 +117,7 @@ SIMULATED = RAFT_SEED=$$seed RAFT_SEEDS=$(SEEDS) SIMULATION_SEED=$$seed SIMULATI
     swift test --skip-build --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
 
 simulate: deps ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.
-	swift build --build-tests $(DEBUG_FLAGS)
+	$(SWIFT) build --build-tests $(DEBUG_FLAGS)
 ifdef HOURS
 	@end=$$(( $$(date +%s) + $$(awk 'BEGIN { print int($(HOURS) * 3600) }') )); seed=$$(date +%s); failed=0; \
 	while [ $$(date +%s) -lt $$end ]; do \
@@ -104,7 +131,7 @@ FUZZ_TARGETS ?= $(shell sed -n 's/^    case \([a-zA-Z0-9]*\)$$/\1/p' Tests/Fuzzi
 FUZZ_SECONDS ?= 60
 
 fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of FUZZ_TARGETS; what is found joins the samples.
-	MARTLET_FUZZ=1 swift build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
+	MARTLET_FUZZ=1 $(SWIFT) build --sanitize fuzzer --scratch-path .build/fuzz --product martlet-fuzz
 	@for target in $(FUZZ_TARGETS); do \
 	    kept=.build/fuzz/corpus/$$target; samples=Tests/FuzzTests/Corpus/$$target; mkdir -p $$kept; \
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \

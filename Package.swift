@@ -29,8 +29,17 @@ let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: 
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 
 func library(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: strict)
+    let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
+    let settings = strict + (optimizedForSize.contains(name) ? [size] : [])
+    return .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: settings)
 }
+
+/// These spend their time waiting for the API server, the kernel or other programs. Less inlining makes them smaller
+/// and quicker to build.
+let optimizedForSize: Set<String> = [
+    "Balancer", "Bootstrap", "CloudProvider", "CommandLineTool", "Identity", "Ingress", "Kubelet", "LocalVolumes",
+    "Runtime", "Shim",
+]
 
 /// Nothing looks up our symbols at run time (8 MB of names), and packed relocations spare each start reading 5 MB.
 let compact = ["-use-ld=lld", "-Xlinker", "--no-export-dynamic", "-Xlinker", "-zpack-relative-relocs"]
@@ -185,15 +194,12 @@ let package = Package(
             ]
         ),
         library("Balancer", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]),
-        library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", nio, logging]),
+        library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]),
         library(
             "Ingress",
-            [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix, crypto, x509,
-                logging,
-            ]
+            ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix, x509, logging]
         ),
-        library("LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nio, nioPosix, logging]),
+        library("LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
         // Layer 6: faces
         library(
             "Bootstrap",
@@ -321,16 +327,16 @@ let package = Package(
                 nioPosix, logging,
             ]
         ),
-        tests("BalancerTests", ["Core", "Wire", "KubernetesAPI", "Balancer"]),
-        tests("CloudProviderTests", ["Core", "Wire", "KubernetesAPI", "RPC", "CloudProvider", logging]),
+        tests("BalancerTests", ["Core", "Balancer"]),
+        tests("CloudProviderTests", ["Core", "Wire", "RPC", "CloudProvider"]),
         tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
         tests(
             "IngressTests",
             ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "Ingress", "TestSupport"]
         ),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "Proxy", logging]),
-        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "DNS", nio, nioPosix]),
+        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", logging]),
+        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "DNS", nio]),
         tests(
             "CommandLineToolTests",
             ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]
@@ -353,7 +359,9 @@ let package = Package(
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.
-    cLanguageStandard: .c11
+    cLanguageStandard: .c11,
+    // That of the precompiled headers (Makefile).
+    cxxLanguageStandard: .cxx17
 )
 
 // libFuzzer brings a main function of its own, so that its program is there only for `make fuzz`.

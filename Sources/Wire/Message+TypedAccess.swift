@@ -1,16 +1,17 @@
 /// Typed access to fields by number: what the properties of the generated views are made of.
 ///
 /// Other modules call these unspecialized, on every hot path. So they use no key path, which generic code builds anew
-/// at each call, and no `map` or `flatMap`, each of which looks up type metadata.
+/// at each call, and no `map` or `flatMap`, each of which looks up type metadata. Within this module they are
+/// specialized but not inlined: a copy in each of 2,000 properties would take a minute to compile.
 extension Message {
     /// A field whose zero value means the same as its absence.
     package subscript<T: FieldValue>(number: Int) -> T {
         @specialized(where T == String) @specialized(where T == Bool)
-        get {
+        @inline(never) get {
             guard let value = self[number], let typed = T(value) else { return T.zero }
             return typed
         }
-        set {
+        @inline(never) set {
             let value = newValue.fieldValue
             self[number] = value.isZero && !self.keepsEmptyMessage(number) ? nil : value
         }
@@ -18,16 +19,16 @@ extension Message {
 
     /// A field whose presence counts.
     package subscript<T: FieldValue>(optional number: Int) -> T? {
-        get {
+        @inline(never) get {
             guard let value = self[number] else { return nil }
             return T(value)
         }
-        set { self[number] = newValue?.fieldValue }
+        @inline(never) set { self[number] = newValue?.fieldValue }
     }
 
     package subscript<T: FieldValue>(list number: Int) -> [T] {
         @specialized(where T == String)
-        get {
+        @inline(never) get {
             guard case .list(let values) = self[number] else { return [] }
             var list: [T] = []
             list.reserveCapacity(values.count)
@@ -37,7 +38,7 @@ extension Message {
             return list
         }
         @specialized(where T == String)
-        set {
+        @inline(never) set {
             var values: [Value] = []
             values.reserveCapacity(newValue.count)
             for index in 0..<newValue.count { values.append(newValue[index].fieldValue) }
@@ -47,12 +48,12 @@ extension Message {
 
     package subscript<T: FieldValue>(map number: Int) -> [String: T] {
         @specialized(where T == String)
-        get {
+        @inline(never) get {
             guard case .map(let values) = self[number] else { return [:] }
             return values.compactMapValues { T($0) }
         }
         @specialized(where T == String)
-        set { self[number] = newValue.isEmpty ? nil : .map(newValue.mapValues { $0.fieldValue }) }
+        @inline(never) set { self[number] = newValue.isEmpty ? nil : .map(newValue.mapValues { $0.fieldValue }) }
     }
 
     /// Protocols without JSON rules (CRI, etcd, containerd) tell an empty message from none.

@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 /// The style rules that a program can hold.
@@ -26,6 +27,23 @@ struct TidyTests {
             }
         }
         #expect(objections.isEmpty, "\(objections.joined(separator: "\n"))")
+    }
+
+    /// A dependency that nobody imports makes its target wait for it, and be built anew whenever it changes.
+    @Test func declaredDependenciesAreImported() throws {
+        let manifest = try String(contentsOf: SourceTree.root.appending(path: "Package.swift"), encoding: .utf8)
+        let products = manifest.matches(of: /let (\w+) = Target\.Dependency\.product\(name: "(\w+)"/)
+        let targets = manifest.matches(of: /(?:library|program|tests)\(\s*"([\w-]+)",\s*\[([^\]]*)\]/)
+        try #require(!targets.isEmpty)
+        let files = Dictionary(grouping: SourceTree.sources + SourceTree.tests, by: \.target)
+        for target in targets {
+            let lines = files[String(target.1), default: []].flatMap(\.code)
+            let imported = Set(lines.compactMap { Self.importedModule($0.text) })
+            let declared = SourceTree.words(in: target.2).map { name in
+                String(products.first { $0.1 == name }?.2 ?? name)
+            }
+            #expect(declared.filter { !imported.contains($0) } == [], "\(target.1)")
+        }
     }
 
     @Test func objectionsAreRaised() {
