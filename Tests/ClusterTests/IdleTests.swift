@@ -33,7 +33,11 @@ struct IdleTests {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach >/dev/null
-            memory() { awk '/^RssAnon/ { print $2 }' /proc/$(cat $D/state/martlet.pid)/status; }
+            # Without transparent huge pages, of which a machine may give one to each thread, and each core's threads.
+            memory() {
+                awk -v cores=$(nproc) '/^Anonymous/ { all = $2 } /^AnonHugePages/ { print all - $2 - 256 * cores }' \\
+                    /proc/$(cat $D/state/martlet.pid)/smaps_rollup
+            }
             echo "== idle"; memory
             pki=$D/data/pki url="https://127.0.0.1:6443/api/v1/namespaces/default/services?watch=1&n=[1-100]"
             for client in 1 2 3 4 5; do
