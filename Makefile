@@ -53,11 +53,10 @@ define install
 	    $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$${missing[@]}"; fi
 endef
 
-# Made at each build, as a new libstdc++ may have old dates; replaced only if it differs, or all C++ would be built anew.
+# Made at each build, in a second, as the headers of a new libstdc++ may have old dates.
 .build/headers/%.pch: deps
 	@mkdir -p $(@D) && clang -x c++-header -std=c++17 -$* -fPIC -fblocks -fpch-instantiate-templates \
-	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@.new
-	@if cmp -s $@.new $@; then rm $@.new; else mv $@.new $@; fi
+	    -Xclang -fno-pch-timestamp '$(CURDIR)/Sources/Packaging/precompiled.h' -o $@
 
 # The package manager does not know that the program's layout depends on these.
 .build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
