@@ -119,9 +119,12 @@ struct ZoneEntry: Equatable, Sendable {
     init?(_ slice: DiscoveryV1.EndpointSlice) {
         let labels = slice.metadata.labels
         // Only that controller is bound to mark the slices of headless Services.
-        let isMarked = slice.manager == DiscoveryV1.EndpointSlice.controllerName
+        let isMarked = labels[DiscoveryV1.EndpointSlice.managedByLabel] == DiscoveryV1.EndpointSlice.controllerName
         guard !isMarked || labels["service.kubernetes.io/headless"] != nil else { return nil }
-        self.init(service: slice.service?.name ?? "", namespace: slice.metadata.namespace)
+        self.init(
+            service: labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? "",
+            namespace: slice.metadata.namespace
+        )
         for port in slice.ports {
             if let number = port.port { self.addPort(number, name: port.name ?? "", transport: port.protocol ?? "") }
         }

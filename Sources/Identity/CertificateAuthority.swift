@@ -4,7 +4,7 @@ internal import FoundationEssentials
 internal import SwiftASN1
 internal import X509
 
-/// Issues certificates for keys of ECDSA P-256. A value: hold it where the key may be, pass `certificatePEM` elsewhere.
+/// Issues certificates for keys of ECDSA P-256. Hold it where the key may be, pass `certificatePEM` elsewhere.
 package final class CertificateAuthority: Sendable {
     /// The CA bundle that peers trust: this CA's certificate, then others, such as those of its parent CAs.
     package let certificatePEM: String

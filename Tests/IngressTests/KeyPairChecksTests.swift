@@ -1,4 +1,3 @@
-import Core
 import Identity
 import Testing
 
@@ -7,9 +6,7 @@ import Testing
 struct KeyPairChecksTests {
     /// A pair that passed here and that HAProxy then refused would keep its hosts from Ingresses with a good one.
     @Test func aKeyWithHeadersIsAFlaw() throws {
-        let now = SystemWallClock().now()
-        var pair = try CertificateAuthority(commonName: "test", now: now)
-            .issue(CertificateProfile(commonName: "web", usages: [.server]), now: now)
+        var pair = try Scene.keyPair("web")
         var checks = KeyPairChecks()
         #expect(checks.flaw(of: pair) == nil)
         pair.privateKeyPEM.replace("KEY-----\n", with: "KEY-----\nComment: web\n\n", maxReplacements: 1)
