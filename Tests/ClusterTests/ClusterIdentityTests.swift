@@ -304,6 +304,29 @@ struct ClusterIdentityTests {
         }
     }
 
+    @Test(arguments: ["ca.crt", "ca.key"], ["", "junk"])
+    func anAuthorityFileWithoutPEMIsRestored(name: String, text: String) async throws {
+        try await Self.with { files in
+            let identity = try await files.start(Self.start)
+            let path = "\(files.pki)/\(name)"
+            let before = try KeyFile.read(path)
+            try KeyFile.update(path, with: text)
+            #expect(identity.tend(now: Self.start) == [])
+            #expect(try KeyFile.read(path) == before)
+        }
+    }
+
+    @Test(arguments: [false, true]) func halfAReplacedAuthorityIsToldAndKept(removesCertificate: Bool) async throws {
+        try await Self.with { files in
+            let identity = try await files.start(Self.start)
+            let key = try CertificateAuthority(commonName: "other", now: Self.start).privateKeyPEM
+            try KeyFile.update("\(files.pki)/ca.key", with: key)
+            if removesCertificate { try files.remove("ca.crt") }
+            #expect(identity.tend(now: Self.start).first?.contains("are not a CA's certificate and its key") == true)
+            #expect(try KeyFile.read("\(files.pki)/ca.key") == key)
+        }
+    }
+
     @Test func filesOfAComponentAreReadAnew() throws {
         let directory = FileManager.default.temporaryDirectory.appending(path: "martlet-\(UUID().uuidString)").path
         defer { try? FileManager.default.removeItem(atPath: directory) }
