@@ -92,9 +92,9 @@ struct RuntimeRecovery: Sendable {
     func keepRecords() async throws {
         var isFull = false
         while true {
-            try await self.context.clock.sleep(for: .seconds(5))
+            try await self.context.clock.tick(every: .seconds(5))
             do {
-                try await BlockingWork.run { try self.records.catchUp() }
+                if self.records.isBehind { try await BlockingWork.run { try self.records.catchUp() } }
                 isFull = false
             } catch {
                 if !isFull {

@@ -5,6 +5,9 @@ internal import Linux
 
 /// Follows files and directories through inotify(7), so that nothing is polled while nothing changes.
 package struct FileWatcher: Sendable {
+    /// The reason for a look.
+    private enum Cause { case change, resync }
+
     /// The pause after a change, in which a writer can finish and further changes are gathered.
     private static let settlingTime = Duration.milliseconds(250)
     /// The interval of looks for changes that inotify does not report: mounts, and writes by other machines.
@@ -24,17 +27,19 @@ package struct FileWatcher: Sendable {
     ) async {
         let number = inotify_init1(O_CLOEXEC | O_NONBLOCK)
         let watcher = FileWatcher(inotify: number < 0 ? nil : Descriptor(takingOwnership: number))
-        let (changes, changed) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let source = watcher.inotify.map { Self.source(reading: $0, into: changed) }
+        let (causes, cause) = AsyncStream.makeStream(of: Cause.self, bufferingPolicy: .bufferingOldest(1))
+        let source = watcher.inotify.map { Self.source(reading: $0, into: cause) }
         defer { source?.cancel() }
         await withDiscardingTaskGroup { group in
             group.addTask {
-                while (try? await clock.tick(every: Self.resyncInterval)) != nil { changed.yield() }
+                while (try? await clock.tick(every: Self.resyncInterval)) != nil { cause.yield(.resync) }
             }
             while !Task.isCancelled {
-                let isSettled = await look(watcher)
-                if isSettled { for await _ in changes { break } }
-                try? await clock.sleep(for: isSettled ? Self.settlingTime : pollInterval)
+                if await !look(watcher) {
+                    try? await clock.sleep(for: pollInterval)
+                } else if await causes.first(where: { _ in true }) == .change {
+                    try? await clock.sleep(for: Self.settlingTime)
+                }
             }
         }
     }
@@ -48,12 +53,12 @@ package struct FileWatcher: Sendable {
 
     private static func source(
         reading inotify: Descriptor,
-        into changed: AsyncStream<Void>.Continuation
+        into cause: AsyncStream<Cause>.Continuation
     ) -> any DispatchSourceRead {
         let source = DispatchSource.makeReadSource(fileDescriptor: inotify.number)
         source.setEventHandler {
             withUnsafeTemporaryAllocation(byteCount: 4096, alignment: 8) { _ = try? inotify.read(into: $0) }
-            changed.yield()
+            cause.yield(.change)
         }
         // The descriptor must stay open until Dispatch has let go of it.
         source.setCancelHandler { withExtendedLifetime(inotify) {} }

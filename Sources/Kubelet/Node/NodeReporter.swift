@@ -131,9 +131,9 @@ struct NodeReporter: Sendable {
 
     private func builder() async -> NodeStatusBuilder {
         let (root, system) = (self.configuration.rootDirectory, self.context.system)
-        let usage = try? await FileThreads.run {
-            try Files.makeDirectories(root)
-            return try system.usage(ofFileSystemAt: root)
+        let disk = try? await FileThreads.run {
+            try? Files.makeDirectories(root)
+            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: CSIRecord.inUse(below: root))
         }
         let runtime: Result<CRI.StatusResponse, CRIError>
         do throws(CRIError) {
@@ -144,7 +144,7 @@ struct NodeReporter: Sendable {
         return NodeStatusBuilder(
             configuration: self.configuration,
             machine: self.machine,
-            diskBytes: usage?.capacityBytes ?? 0,
+            diskBytes: disk?.usage?.capacityBytes ?? 0,
             pressures: self.pressure.pressures,
             runtimeProblem: Self.problem(runtime),
             isShuttingDown: self.shutdown.isShuttingDown,
@@ -152,7 +152,7 @@ struct NodeReporter: Sendable {
             handlers: (try? runtime.get())?.runtimeHandlers,
             images: (try? await self.context.cri.listImages()) ?? [],
             port: self.port,
-            volumesInUse: (try? await FileThreads.run { CSIRecord.inUse(below: root) }) ?? [],
+            volumesInUse: disk?.volumesInUse ?? [],
             devices: self.resources?.devices.amounts ?? [:]
         )
     }

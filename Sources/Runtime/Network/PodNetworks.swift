@@ -177,9 +177,11 @@ struct NetworkConfigurations: Sendable {
             let isList = name.hasSuffix(".conflist")
             guard isList || name.hasSuffix(".conf") || name.hasSuffix(".json") else { continue }
             do {
-                guard let value = try JSONFile.read(JSONValue.self, at: "\(self.directory)/\(name)") else { continue }
+                let value = try JSONParser.parse(try Files.read("\(self.directory)/\(name)"))
                 if let list = Self.list(value, isList: isList) { return list }
                 complaint = "\(name) has no name or no plugins"
+            } catch let error as SyscallError where error.isNotFound {
+                continue
             } catch {
                 complaint = "\(name) is not JSON"
             }

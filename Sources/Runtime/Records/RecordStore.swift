@@ -14,6 +14,9 @@ struct RecordStore: Sendable {
         self.containers.all(with: [ContainerRecord.sandboxLabel: id])
     }
 
+    /// True if `catchUp` has a file to write.
+    var isBehind: Bool { self.sandboxes.isBehind || self.containers.isBehind }
+
     /// Writes the files that are behind what has happened; throws while there is no room.
     func catchUp() throws {
         try self.sandboxes.catchUp()

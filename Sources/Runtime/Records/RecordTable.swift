@@ -132,6 +132,9 @@ final class RecordTable<Record: StoredRecord>: Sendable {
         }
     }
 
+    /// True if `catchUp` has a file to write.
+    var isBehind: Bool { self.state.withLock { !$0.unwritten.isEmpty } }
+
     /// Writes the files that are behind; throws while there is no room.
     func catchUp() throws {
         for id in self.state.withLock({ $0.unwritten }).sorted() { try self.update(id) { _ in } }
