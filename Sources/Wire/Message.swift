@@ -78,12 +78,13 @@ package struct Message: Sendable {
     }
 }
 
+// Not inlined: each of the generated views would hold copies of these.
 extension Message: Hashable {
-    package static func == (left: Message, right: Message) -> Bool {
+    @inline(never) package static func == (left: Message, right: Message) -> Bool {
         left.schema == right.schema && left.entries == right.entries
     }
 
-    package func hash(into hasher: inout Hasher) {
+    @inline(never) package func hash(into hasher: inout Hasher) {
         hasher.combine(self.entries)
     }
 }

@@ -10,8 +10,8 @@ internal import Glibc
 package struct MessageSchema: @unchecked Sendable {
     let table: UnsafePointer<martlet_message>
 
-    /// - Parameter tableIndex: the place in the table, known to generated code.
-    package init(tableIndex: Int) {
+    /// - Parameter tableIndex: the place in the table, known to generated code, which is spared a copy of this.
+    @inline(never) package init(tableIndex: Int) {
         precondition(tableIndex < Int(martlet_message_count()), "generated views and schema table must be of one make")
         self.table = martlet_message_at(UInt32(tableIndex))
     }
