@@ -138,7 +138,7 @@ let package = Package(
         library("Transport", ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]),
         library("RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
         library("Archives", ["CArchive", "Linux", crypto]),
-        library("Storage", ["CLMDB", "CLinux", "Raft", "MVCC"]),
+        library("Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
         library(
             "Store",

@@ -1,3 +1,4 @@
+internal import Core
 internal import MVCC
 internal import Raft
 
@@ -21,10 +22,7 @@ struct SegmentHeader: Equatable {
         left.encoded() == right.encoded()
     }
 
-    static func name(_ sequence: UInt64) -> String {
-        let digits = String(sequence, radix: 16)
-        return String(repeating: "0", count: 16 - digits.count) + digits + ".wal"
-    }
+    static func name(_ sequence: UInt64) -> String { Hexadecimal.encode(word: sequence) + ".wal" }
 
     static func sequence(ofName name: String) -> UInt64? {
         guard name.hasSuffix(".wal"), name.utf8.count == 20 else { return nil }

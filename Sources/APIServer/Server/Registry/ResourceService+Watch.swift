@@ -19,7 +19,6 @@ extension ResourceService {
         let session = WatchSession(
             watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),
             objects: self.objects(of: call),
-            call: call,
             encoder: encoder,
             selector: try ObjectSelector(call),
             options: options,

@@ -22,12 +22,12 @@ struct WatchSession: Sendable {
 
     let watchCache: WatchCache
     let objects: ResourceStorage
-    let call: ResourceCall
     private(set) var encoder: ObjectEncoder
     let selector: ObjectSelector
     let options: WatchQuery
     let clock: any WallClock
 
+    private var call: ResourceCall { self.encoder.call }
     private var encoding: Representation.Encoding { self.encoder.representation.encoding }
 
     /// Reads what the session starts from; throws what is then answered instead of a stream.
@@ -117,8 +117,8 @@ struct WatchSession: Sendable {
         let key = WatchCacheEvent.EncodingKey(
             type: type,
             representation: self.encoder.representation,
-            apiVersion: self.encoder.call.definition.apiVersion,
-            custom: self.encoder.call.definition.custom
+            apiVersion: self.call.definition.apiVersion,
+            custom: self.call.definition.custom
         )
         let frame = try event.encoding(key) {
             let value = isPrevious ? event.previousValue : event.currentValue
@@ -166,7 +166,7 @@ struct WatchSession: Sendable {
 
     /// An empty list of what is watched, which clients fill with the initial events.
     private func blueprint() -> [UInt8] {
-        let definition = self.encoder.call.definition
+        let definition = self.call.definition
         let isPartial = self.encoder.representation.form == .partialMetadata
         let partial = Message(MetaV1.PartialObjectMetadataList.schema)
         let list = isPartial ? partial : definition.emptyList ?? partial
