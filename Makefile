@@ -31,6 +31,9 @@ RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunctio
     -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/hot-symbols' -Xlinker --no-warn-symbol-ordering \
     -Xlinker '--script=$(CURDIR)/Sources/Packaging/unnamed-functions.ld'
 UP_FLAGS ?=
+# The program of `make up`, and the target that builds it.
+UP_PROGRAM := .build/$(if $(QUICK),debug,release)/martlet
+UP_BUILD := $(if $(QUICK),build,release)
 
 .PHONY: help deps test-deps build release package hot-symbols test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up reset
 
@@ -66,11 +69,14 @@ build test generate simulate: .build/headers/O0.pch
 release: .build/headers/O2.pch .build/hot-symbols
 
 build: deps ## Build everything for debugging.
+	@[ -e .build/debug/mctl ] || echo "The first debug build takes 15 to 22 minutes of processor time," \
+	    "of which $$(nproc) cores share most."
 	$(SWIFT) build $(DEBUG_FLAGS)
 
 release: deps ## Build the programs for use.
 	@[ -e .build/release/mctl ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
-	    "modules: 35 to 45 minutes of processor time, of which $$(nproc) cores share most."
+	    "modules: 30 to 45 minutes of processor time, of which $$(nproc) cores share most." \
+	    "For a first look, make up QUICK=1 needs half of that."
 	$(SWIFT) build $(RELEASE_FLAGS) --product martlet
 	$(SWIFT) build $(RELEASE_FLAGS) --product mctl
 	$(SWIFT) build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
@@ -170,8 +176,8 @@ soak: release ## Create and delete RATE pods a second on one busy node for MINUT
 pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
 	$(SUDO) .build/release/martlet bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
 
-up: release ## Start a cluster on this machine, with a sample Deployment and Service.
-	$(SUDO) .build/release/martlet up --detach --sample $(UP_FLAGS)
+up: $(UP_BUILD) ## Start a cluster on this machine, with a sample Deployment and Service; QUICK=1 from the debug build.
+	$(SUDO) $(UP_PROGRAM) up --detach --sample $(UP_FLAGS)
 
 reset: ## Remove every trace of the cluster; where there is a terminal it asks first.
-	$(SUDO) .build/release/martlet reset $(UP_FLAGS)
+	$(SUDO) $(firstword $(wildcard .build/release/martlet .build/debug/martlet) $(UP_PROGRAM)) reset $(UP_FLAGS)
