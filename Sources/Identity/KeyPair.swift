@@ -1,5 +1,10 @@
 /// A certificate and its private key, both as PEM text.
 package struct KeyPair: Hashable, Sendable {
+    /// The permissions of a private key's file.
+    package static let keyMode: UInt32 = 0o600
+    /// The permissions of a certificate's file.
+    package static let certificateMode: UInt32 = 0o644
+
     /// The certificate, followed by the certificates of its issuers where there are any.
     package var certificatePEM: String
     /// The private key.
@@ -13,8 +18,8 @@ package struct KeyPair: Hashable, Sendable {
 
     /// Writes both files; the key is readable by its owner only.
     package func write(certificatePath: String, keyPath: String) throws(IdentityError) {
-        try KeyFile.write(self.privateKeyPEM, to: keyPath, mode: 0o600)
-        try KeyFile.write(self.certificatePEM, to: certificatePath, mode: 0o644)
+        try KeyFile.write(self.privateKeyPEM, to: keyPath, mode: Self.keyMode)
+        try KeyFile.write(self.certificatePEM, to: certificatePath, mode: Self.certificateMode)
     }
 
     /// Reads both files; nil when neither exists.

@@ -316,13 +316,26 @@ struct ClusterIdentityTests {
         }
     }
 
+    @Test func aLostKeyIsRestoredBesideAnEditedCertificate() async throws {
+        try await Self.with { files in
+            let identity = try await files.start(Self.start)
+            let other = try CertificateAuthority(commonName: "other", now: Self.start)
+            let bundle = identity.authority.certificatePEM + other.certificatePEM
+            try KeyFile.update("\(files.pki)/ca.crt", with: bundle)
+            try files.remove("ca.key")
+            #expect(identity.tend(now: Self.start) == [])
+            #expect(try KeyFile.read("\(files.pki)/ca.key") == identity.authority.privateKeyPEM)
+            #expect(try KeyFile.read("\(files.pki)/ca.crt") == bundle)
+        }
+    }
+
     @Test(arguments: [false, true]) func halfAReplacedAuthorityIsToldAndKept(removesCertificate: Bool) async throws {
         try await Self.with { files in
             let identity = try await files.start(Self.start)
             let key = try CertificateAuthority(commonName: "other", now: Self.start).privateKeyPEM
             try KeyFile.update("\(files.pki)/ca.key", with: key)
             if removesCertificate { try files.remove("ca.crt") }
-            #expect(identity.tend(now: Self.start).first?.contains("are not a CA's certificate and its key") == true)
+            #expect(identity.tend(now: Self.start).first?.contains("the key does not match") == true)
             #expect(try KeyFile.read("\(files.pki)/ca.key") == key)
         }
     }

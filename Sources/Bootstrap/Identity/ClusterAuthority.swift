@@ -75,22 +75,31 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         return try CertificateAuthority(commonName: name, from: Self.epoch, to: now + Self.validity)
     }
 
-    /// Writes back the files of the authority that is in force where they were lost since the start. A certificate or
-    /// key of another is never overwritten: the operator may be halfway through replacing the two.
+    /// Writes back the files of the authority that is in force where they were lost since the start.
     /// - Returns: what the operator should know: that it ends within a year, or that its files hold another; else nil.
     func tend(_ authority: CertificateAuthority, in directory: String, now: Instant, logger: Logger) throws -> String? {
         let path = "\(directory)/\(self.rawValue)"
-        let (certificate, key) = (try Self.readPEM("\(path).crt"), try Self.readPEM("\(path).key"))
-        let own = (certificate: authority.certificatePEM, key: authority.privateKeyPEM)
-        guard (certificate ?? own.certificate, key ?? own.key) == own else {
-            let other = try? CertificateAuthority(certificatePEM: certificate ?? "", privateKeyPEM: key ?? "")
-            if other != nil { return "\(path).crt was replaced: the new CA takes effect at the next start" }
-            return "\(path).crt and \(path).key are not a CA's certificate and its key: "
-                + "correct them before the next start, or delete both to restore the CA in use"
+        let certificate: String?
+        let key: String?
+        do {
+            (certificate, key) = (try Self.readPEM("\(path).crt"), try Self.readPEM("\(path).key"))
+            // What is left must fit what would be written: the operator may be halfway through replacing the two.
+            _ = try CertificateAuthority(
+                certificatePEM: certificate ?? authority.certificatePEM,
+                privateKeyPEM: key ?? authority.privateKeyPEM
+            )
+        } catch {
+            return "\(path).crt and \(path).key: \(error.message). "
+                + "Correct them before the next start, or delete both to restore the CA in use"
         }
         if certificate == nil || key == nil {
-            _ = try Self.save(authority, path)
+            if key == nil { try KeyFile.write(authority.privateKeyPEM, to: "\(path).key", mode: KeyPair.keyMode) }
+            if certificate == nil {
+                try KeyFile.write(authority.certificatePEM, to: "\(path).crt", mode: KeyPair.certificateMode)
+            }
             logger.warning("CA restored on disk", metadata: [LogKey.path: "\(path).crt"])
+        } else if (certificate, key) != (authority.certificatePEM, authority.privateKeyPEM) {
+            return "\(path).crt was replaced: the new CA takes effect at the next start"
         }
         guard authority.notAfter - now < Self.renewal else { return nil }
         let remedy =
@@ -99,7 +108,7 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
     }
 
     /// The text of a file; nil if it is missing or has no PEM block, which is as good as lost.
-    private static func readPEM(_ path: String) throws -> String? {
+    private static func readPEM(_ path: String) throws(IdentityError) -> String? {
         try KeyFile.read(path).flatMap { $0.contains("-----BEGIN ") ? $0 : nil }
     }
 
