@@ -63,11 +63,11 @@ final class WatchCache: Sendable {
         defer { watch.cancel() }
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
-        for try await batch in watch { self.take(batch) }
+        for try await batch in watch { self.fanOut(batch) }
     }
 
     /// Adds changes to the window and wakes those whom they concern; of progress alone all are told.
-    private func take(_ batch: StoreWatchBatch) {
+    private func fanOut(_ batch: StoreWatchBatch) {
         let events = batch.events.map { WatchCacheEvent($0, codec: self.codec) }
         let fields = self.state.withLock { $0.waiters.fields }
         var concerned: Set<WatchInterest>? = events.isEmpty ? nil : []
