@@ -34,8 +34,10 @@ UP_FLAGS ?=
 # The program of `make up`, and the target that builds it.
 UP_PROGRAM := .build/$(if $(QUICK),debug,release)/martlet
 UP_BUILD := $(if $(QUICK),build,release)
+# Either build can end a cluster.
+BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) $(UP_PROGRAM))
 
-.PHONY: help deps test-deps build release package hot-symbols test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up reset
+.PHONY: help deps test-deps build release package hot-symbols test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -179,5 +181,8 @@ pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Servic
 up: $(UP_BUILD) ## Start a cluster on this machine, with a sample Deployment and Service; QUICK=1 from the debug build.
 	$(SUDO) $(UP_PROGRAM) up --detach --sample $(UP_FLAGS)
 
+stop: ## End the cluster's process; its pods go on, and the next make up takes them over.
+	$(SUDO) $(BUILT_PROGRAM) stop $(UP_FLAGS)
+
 reset: ## Remove every trace of the cluster; where there is a terminal it asks first.
-	$(SUDO) $(firstword $(wildcard .build/release/martlet .build/debug/martlet) $(UP_PROGRAM)) reset $(UP_FLAGS)
+	$(SUDO) $(BUILT_PROGRAM) reset $(UP_FLAGS)

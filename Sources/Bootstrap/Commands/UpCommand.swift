@@ -94,7 +94,7 @@ struct UpCommand: AsyncParsableCommand {
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
         let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
         if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
-            console.line("The cluster is running already (process \(running.process)) and ready; nothing to do.")
+            console.line(running.summary)
         } else {
             try await Preflight(options: options).checkAndClaim()
             guard self.detach else {

@@ -2,6 +2,7 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Logging
 internal import NIOCore
 internal import Transport
@@ -11,6 +12,7 @@ struct RunningCluster {
     /// Timeout for a newly started cluster to become ready.
     private static let patience = Duration.seconds(20)
     private static let pollInterval = Duration.milliseconds(100)
+    private static let restart = "run `martlet stop`, and then this command again; containers go on running meanwhile"
 
     /// A reason why a cluster is not ready.
     private struct Problem {
@@ -22,6 +24,15 @@ struct RunningCluster {
     let options: ClusterOptions
     let process: Int32
     let logger: Logger
+
+    /// The answer to a start that finds it ready. After a new build, "nothing to do" would hide that the old one runs.
+    var summary: String {
+        let state = "The cluster is running already (process \(self.process)) and ready"
+        guard let running = Files.identity(of: "/proc/\(self.process)/exe"),
+            let own = Files.identity(of: "/proc/self/exe"), running != own
+        else { return "\(state); nothing to do." }
+        return "\(state), but from another executable than this one.\nTo change over, \(Self.restart)."
+    }
 
     /// Waits until the cluster is ready. Throws what is not as it was asked for, with what to do.
     /// - Parameter arguments: the command line: flags that are not in it may be as they are.
@@ -38,8 +49,7 @@ struct RunningCluster {
                 .badOption,
                 "the cluster is running already (process \(self.process)), with other flags:"
                     + differences.map { "\n  \($0)" }.joined()
-                    + "\nTo apply yours, run `martlet stop`, and then this command again; "
-                    + "containers go on running meanwhile"
+                    + "\nTo apply yours, \(Self.restart)"
             )
         }
         let clock = SystemWallClock()

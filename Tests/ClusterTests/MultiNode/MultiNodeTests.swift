@@ -160,6 +160,17 @@ struct MultiNodeTests {
         KubectlScript.compare(output, ["lock": "held", "again": again])
     }
 
+    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func anotherBuildSaysThatItIsNotTheOneThatRuns() throws {
+        let output = try IsolatedMachine.run(
+            """
+            $M up --detach $F >/dev/null; cp $M $D/other
+            echo "== other"; $D/other up --detach $F; echo "status $?"
+            """
+        )
+        #expect(output["other"]?.contains("but from another executable") == true, "\(output)")
+        #expect(output["other"]?.hasSuffix("status 0") == true, "\(output)")
+    }
+
     /// Such a node does not wait for its pod CIDR, which must not count as a change when it comes.
     @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinWithoutAPodNetwork() throws {
         let output = try IsolatedMachine.run(
