@@ -16,13 +16,16 @@ extension ResourceService {
         // A frame is a line, whoever looks at it.
         var encoder = encoder
         encoder.representation.isPretty = false
+        let (selector, keys) = (try ObjectSelector(call), call.codec.keys)
+        let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
         let session = WatchSession(
             watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),
             objects: self.objects(of: call),
             encoder: encoder,
-            selector: try ObjectSelector(call),
+            selector: selector,
             options: options,
-            clock: self.clock
+            clock: self.clock,
+            namespacePrefix: isInNamespace ? keys.range(namespace: selector.namespace).start : nil
         )
         // The definition may have changed before the cache could be told.
         if call.definition.custom != nil { self.endWatchesOfOldDefinitions() }

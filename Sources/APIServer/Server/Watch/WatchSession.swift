@@ -26,6 +26,8 @@ struct WatchSession: Sendable {
     let selector: ObjectSelector
     let options: WatchQuery
     let clock: any WallClock
+    /// The start of the keys in the watched namespace, made once and not for each event; nil for all namespaces.
+    let namespacePrefix: [UInt8]?
 
     private var call: ResourceCall { self.encoder.call }
     private var encoding: Representation.Encoding { self.encoder.representation.encoding }
@@ -130,10 +132,7 @@ struct WatchSession: Sendable {
     }
 
     private func transition(_ event: WatchCacheEvent) throws -> (type: WatchEventType, isPrevious: Bool)? {
-        if !self.selector.namespace.isEmpty, self.call.codec.keys.isNamespaced {
-            let prefix = self.call.codec.keys.range(namespace: self.selector.namespace).start
-            guard event.key.starts(with: prefix) else { return nil }
-        }
+        if let prefix = self.namespacePrefix, !event.key.starts(with: prefix) { return nil }
         if self.selector.isEverything {
             guard event.currentValue != nil else { return event.previousValue == nil ? nil : (.deleted, true) }
             return (event.change.isCreation ? .added : .modified, false)
