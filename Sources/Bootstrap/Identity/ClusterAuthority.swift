@@ -108,6 +108,7 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
     }
 
     /// The text of a file; nil if it is missing or has no PEM block, which is as good as lost.
+    /// Not by `PEMBlock`, which passes over a broken block: that may be an operator's, and must not be overwritten.
     private static func readPEM(_ path: String) throws(IdentityError) -> String? {
         try KeyFile.read(path).flatMap { $0.contains("-----BEGIN ") ? $0 : nil }
     }

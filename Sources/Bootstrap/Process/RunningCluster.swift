@@ -5,6 +5,7 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import NIOCore
+internal import Proxy
 internal import Transport
 
 /// A cluster that another process runs: whether it is as this call wants it, and whether it is well.
@@ -29,7 +30,7 @@ struct RunningCluster {
     var summary: String {
         let state = "The cluster is running already (process \(self.process)) and ready"
         guard let running = Files.identity(of: "/proc/\(self.process)/exe"),
-            let own = Files.identity(of: "/proc/self/exe"), running != own
+            let own = Files.identity(of: Program.ownPath), running != own
         else { return "\(state); nothing to do." }
         return "\(state), but from another executable than this one.\nTo change over, \(Self.restart)."
     }
