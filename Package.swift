@@ -65,12 +65,12 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Reso
     let indexed = SwiftSetting.unsafeFlags(["-index-store-path", ".build/x86_64-unknown-linux-gnu/debug/index/store"])
 #endif
 
-/// A target's own README.md, where it has one, is no source.
+/// A target's own README.md and other pages, where it has any, are no sources.
 func readme(_ target: String) -> [String] {
-    documented.contains(target) ? ["README.md"] : []
+    (documented.contains(target) ? ["README.md"] : []) + (target == "Bootstrap" ? ["Security.md"] : [])
 }
 let documented: Set<String> = [
-    "DNS",
+    "Core", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "Scheduler", "Store", "Transport",
@@ -119,25 +119,26 @@ let package = Package(
             cSettings: [.headerSearchPath(".")]
         ),
         .target(name: "CLinux"),
+        .target(name: "CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
         .target(name: "CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
         library("Core", []),
         library("CEL", ["Core"]),
-        library("Wire", ["CProtobufC", "CMessages"]),
+        library("Wire", ["CProtobufC", "CMessages", "Core"]),
         library("KubernetesAPI", ["CYAML", "Core", "CEL", "Wire"]),
         // Layer 2: engines
-        library("HTTP2", ["CNGHTTP2", nio]),
-        library("Streams", ["CZlib", nio, crypto]),
+        library("HTTP2", ["CNGHTTP2", "Core", nio]),
+        library("Streams", ["CZlib", "Core", nio, crypto]),
         library("Raft", ["Core", deque]),
         library("MVCC", ["Core", "Wire", deque, heap]),
-        library("DNSMessages", []),
+        library("DNSMessages", ["Core"]),
         // Layer 3: drivers
         library("Linux", ["CLinux", "Core"]),
         library("Signals"),
         library("Identity", ["Core", "KubernetesAPI", crypto, x509, jwt]),
         library("Transport", ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]),
         library("RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
-        library("Archives", ["CArchive", "Linux", crypto]),
+        library("Archives", ["CArchive", "Core", "Linux", crypto]),
         library("Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
         library(
@@ -207,7 +208,7 @@ let package = Package(
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
                 "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
                 "Proxy", "DNS", "Ingress", "LocalVolumes", "CloudProvider", "Balancer", nio, arguments, logging,
-                subprocess,
+                subprocess, crypto, cryptoExtras, "CCrash",
             ]
         ),
         library(
@@ -218,7 +219,7 @@ let package = Package(
             ]
         ),
         // Layer 7: executables
-        program("martlet", ["Bootstrap", "CommandLineTool", arguments]),
+        program("martlet", ["Bootstrap", "CommandLineTool"]),
         program("mctl", ["CommandLineTool"]),
         // There is one such process a pod. At a fixed address its 3 MB of tables need no relocation, so that they stay
         // shared between all of them, as does the standard library inside.
@@ -273,7 +274,7 @@ let package = Package(
             ]
         ),
         tests("RPCTests", ["Core", "Wire", "Transport", "RPC", nio, nioPosix, logging]),
-        tests("StorageTests", ["Core", "Raft", "MVCC", "Storage"]),
+        tests("StorageTests", ["Core", "Raft", "MVCC", "Storage", "TestSupport"]),
         tests(
             "StoreTests",
             [
@@ -335,8 +336,14 @@ let package = Package(
             ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "Ingress", "TestSupport"]
         ),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", logging]),
-        tests("DNSTests", ["Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "DNS", nio]),
+        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", "TestSupport", logging]),
+        tests(
+            "DNSTests",
+            [
+                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "DNS", "TransportTestSupport",
+                nio, logging,
+            ]
+        ),
         tests(
             "CommandLineToolTests",
             ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]
@@ -353,7 +360,7 @@ let package = Package(
             "ClusterTests",
             [
                 "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer",
-                "Kubelet", "Bootstrap", "TestSupport", arguments, logging,
+                "Kubelet", "LocalVolumes", "Bootstrap", "TestSupport", arguments, logging,
             ],
             resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
         ),

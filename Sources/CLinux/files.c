@@ -15,18 +15,26 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-int martlet_open_in_root(int directory, const char *path, int flags, unsigned mode) {
+static int open_resolving(int directory, const char *path, int flags, unsigned mode, uint64_t resolve) {
     struct open_how how;
     memset(&how, 0, sizeof how);
     how.flags = (uint64_t)(flags | O_CLOEXEC);
     how.mode = mode;
-    how.resolve = RESOLVE_IN_ROOT | RESOLVE_NO_MAGICLINKS;
+    how.resolve = resolve;
     for (;;) {
         long result = syscall(SYS_openat2, directory, path, &how, sizeof how);
         if (result >= 0) return (int)result;
         /* EAGAIN: a rename raced with the walk, so the kernel could not prove that it stayed inside. */
         if (errno != EAGAIN && errno != EINTR) return -errno;
     }
+}
+
+int martlet_open_in_root(int directory, const char *path, int flags, unsigned mode) {
+    return open_resolving(directory, path, flags, mode, RESOLVE_IN_ROOT | RESOLVE_NO_MAGICLINKS);
+}
+
+int martlet_open_beneath(int directory, const char *path, int flags, unsigned mode) {
+    return open_resolving(directory, path, flags, mode, RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS);
 }
 
 int martlet_statfs(const char *path, struct martlet_filesystem *result) {

@@ -7,7 +7,7 @@ extension TimeZoneRules {
     /// The largest zone has 4 KiB.
     private static let fileBytesMax = 64 << 10
     /// Bounded by the database, since a file has only one valid spelling and unknown names are not kept.
-    private static let loaded = Mutex<[String: TimeZoneRules]>(["UTC": .utc])
+    private static let loaded = Mutex<TextMap<TimeZoneRules>>(["UTC": .utc])
 
     /// The zone of an IANA name such as `Europe/Berlin`; nil if there is none. The name may come from anybody.
     package static func named(_ name: String) -> TimeZoneRules? {

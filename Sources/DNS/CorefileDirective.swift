@@ -49,7 +49,7 @@ struct CorefileDirective: Equatable {
     /// The words before a comment. Quoted ones keep their quotes, so that they are never taken for braces.
     private static func words(of line: Substring) -> [String] {
         var (words, isQuoted) = ([""], false)
-        for character in line {
+        for character in line.codePoints {
             if character == "\"" { isQuoted.toggle() }
             if character == "#", !isQuoted { break }
             if character.isWhitespace, !isQuoted { words.append("") } else { words[words.count - 1].append(character) }

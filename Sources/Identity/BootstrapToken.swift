@@ -11,7 +11,7 @@ package struct BootstrapToken: Hashable, Sendable {
     package static let group = "system:bootstrappers"
     /// The start of the keys in `cluster-info` that hold signatures; a token's ID follows.
     package static let signatureKeyPrefix = "jws-kubeconfig-"
-    private static let alphabet = Array("abcdefghijklmnopqrstuvwxyz0123456789")
+    private static let alphabet = "abcdefghijklmnopqrstuvwxyz0123456789"
 
     /// The public part, 6 characters.
     package let id: String

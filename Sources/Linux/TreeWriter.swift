@@ -36,7 +36,7 @@ package struct TreeWriter {
     /// Filling a directory changes its time, so times of directories are set at the end.
     private var directoryTimes: [(path: String, modified: (seconds: Int, nanoseconds: Int))] = []
     /// Directories that were made for what is in them, and that no entry has described.
-    package private(set) var undescribed: Set<String> = []
+    package private(set) var undescribed: TextSet = []
 
     /// Writes below an existing directory.
     package init(root path: String) throws(SyscallError) {
@@ -224,7 +224,7 @@ package struct TreeWriter {
     ///   - directories: by their paths below the root.
     ///   - layers: other trees' roots, topmost first.
     package static func inherit(
-        _ directories: Set<String>,
+        _ directories: TextSet,
         in root: String,
         from layers: [String]
     ) throws(SyscallError) {

@@ -50,10 +50,10 @@ extension Message {
         @specialized(where T == String)
         @inline(never) get {
             guard case .map(let values) = self[number] else { return [:] }
-            return values.compactMapValues { T($0) }
+            return values.dictionary { T($0) }
         }
         @specialized(where T == String)
-        @inline(never) set { self[number] = newValue.isEmpty ? nil : .map(newValue.mapValues { $0.fieldValue }) }
+        @inline(never) set { self[number] = newValue.isEmpty ? nil : .map(TextMap(newValue) { $0.fieldValue }) }
     }
 
     /// Protocols without JSON rules (CRI, etcd, containerd) tell an empty message from none.

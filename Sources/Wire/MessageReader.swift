@@ -59,8 +59,7 @@ struct MessageReader {
     }
 
     private func map(_ items: UnsafeRawPointer, count: Int, field: FieldSchema) -> Value {
-        var result: [String: Value] = [:]
-        result.reserveCapacity(count)
+        var result: TextMap<Value> = [:]
         for index in 0..<count {
             guard let entry = (items + index * MemoryLayout<Int>.stride).load(as: UnsafeRawPointer?.self) else {
                 continue

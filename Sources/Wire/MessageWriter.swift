@@ -54,7 +54,7 @@ struct MessageWriter {
     }
 
     private func map(
-        _ values: [String: Value],
+        _ values: TextMap<Value>,
         field: FieldSchema,
         descriptor: ProtobufCFieldDescriptor,
         place: UnsafeMutableRawPointer,
@@ -65,7 +65,7 @@ struct MessageWriter {
             let items = self.arena.allocate(values.count * MemoryLayout<Int>.stride)
         else { return }
         // Sorted, so that the same message always has the same bytes.
-        for (index, key) in values.keys.sorted(by: { $0.utf8.lexicographicallyPrecedes($1.utf8) }).enumerated() {
+        for (index, key) in values.keys.sorted().enumerated() {
             guard let entry = self.arena.allocate(entryDescriptor.pointee.sizeof_message), let value = values[key]
             else {
                 return

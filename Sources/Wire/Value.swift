@@ -10,7 +10,7 @@ package enum Value: Hashable, Sendable {
     case message(Message)
     case list([Value])
     /// Map keys are strings throughout the protocols that we speak.
-    case map([String: Value])
+    case map(TextMap<Value>)
 
     /// The value that means the same as no value where presence does not count.
     package var isZero: Bool {

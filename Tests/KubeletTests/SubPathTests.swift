@@ -48,7 +48,11 @@ struct SubPathTests {
             try Files.makeDirectories(root + "/volume")
             try Files.setMode(root + "/volume", 0o2777)
             let calls = RecordingSystemCalls()
-            try SubPath(volume: root + "/volume", path: "a//b").bind(at: root + "/parts/0", calls)
+            try SubPath(volume: root + "/volume", path: "a//b").bind(
+                at: root + "/parts/0",
+                in: .init(creating: root),
+                calls
+            )
             #expect(Self.mode(root + "/volume/a") == 0o2777)
             #expect(Self.mode(root + "/volume/a/b") == 0o2777)
             #expect(Files.kind(of: root + "/parts/0") == .directory)
@@ -62,7 +66,11 @@ struct SubPathTests {
             try Files.write([1], to: root + "/volume/..data.1/key")
             try Scratch.link(root + "/volume/..data", to: "..data.1")
             try Scratch.link(root + "/volume/key", to: "..data/key")
-            try SubPath(volume: root + "/volume", path: "key").bind(at: root + "/parts/0", RecordingSystemCalls())
+            try SubPath(volume: root + "/volume", path: "key").bind(
+                at: root + "/parts/0",
+                in: .init(creating: root),
+                RecordingSystemCalls()
+            )
             #expect(Files.kind(of: root + "/parts/0") == .file)
         }
     }
@@ -76,7 +84,11 @@ struct SubPathTests {
             try Scratch.link(root + "/volume/up", to: "../secret")
             let calls = RecordingSystemCalls()
             #expect(throws: OperationError.self) {
-                try SubPath(volume: root + "/volume", path: path).bind(at: root + "/parts/0", calls)
+                try SubPath(volume: root + "/volume", path: path).bind(
+                    at: root + "/parts/0",
+                    in: .init(creating: root),
+                    calls
+                )
             }
             #expect(calls.calls.isEmpty)
             #expect(!Files.exists(root + "/secret/x"))
@@ -92,7 +104,11 @@ struct SubPathTests {
                 try Files.rename(root + "/volume/part", to: root + "/volume/gone")
                 try Scratch.link(root + "/volume/part", to: root + "/secret")
             }
-            try SubPath(volume: root + "/volume", path: "part").bind(at: root + "/parts/0", racer)
+            try SubPath(volume: root + "/volume", path: "part").bind(
+                at: root + "/parts/0",
+                in: .init(creating: root),
+                racer
+            )
             #expect(racer.bound.withLock { $0 } == found)
         }
     }

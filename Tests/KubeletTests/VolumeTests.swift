@@ -66,14 +66,38 @@ struct VolumeTests {
         #expect(throws: key) { try Self.builder(["cm": Self.configMap]).payload(of: source) }
     }
 
-    @Test(arguments: ["../x", "/x", "a/../../x", "..data", "", "a//b", "a/./b"])
+    @Test(arguments: ["../x", "/x", "a/../../x", "..data", "", "a//b", "a/./b", "a/../\u{301}b", "/\u{301}x"])
     func pathsStayInside(path: String) {
         #expect(!VolumePayload.isSafe(path))
     }
 
+    /// The second line of defence, for a path that every validation has let through.
+    @Test func aPayloadCannotLeaveItsVolume() throws {
+        try Scratch.with { root in
+            let directory = AtomicDirectory(volume: try ConfinedDirectory(creating: root + "/volume"))
+            let payload = VolumePayload(files: ["a/../../../escaped": .init(bytes: [1], mode: 0o644)])
+            #expect(throws: SyscallError.self) { try directory.write(payload, group: nil) }
+            #expect(try Files.names(in: root) == ["volume"])
+        }
+    }
+
+    @Test func filesWithSimilarNamesStayApart() throws {
+        try Scratch.with { root in
+            let directory = AtomicDirectory(volume: try ConfinedDirectory(creating: root))
+            var payload = VolumePayload()
+            let names = ["a.new", "a", "caf\u{E9}", "cafe\u{301}"]
+            for name in names {
+                payload.files[name] = .init(bytes: Array(name.utf8), mode: 0o644)
+                try directory.write(payload, group: nil)
+                for (name, file) in payload.files { #expect(try Files.read("\(root)/\(name)") == file.bytes) }
+            }
+            #expect(try Files.names(in: root).count { !$0.hasPrefix("..") } == names.count)
+        }
+    }
+
     @Test func directoryChangesAtOnce() throws {
         try Scratch.with { root in
-            let directory = AtomicDirectory(path: root)
+            let directory = AtomicDirectory(volume: try ConfinedDirectory(creating: root))
             var payload = VolumePayload()
             payload.files = ["a": .init(bytes: [1], mode: 0o644), "d/e": .init(bytes: [2], mode: 0o600)]
             try directory.write(payload, group: nil)

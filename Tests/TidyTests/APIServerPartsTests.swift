@@ -5,7 +5,8 @@ struct APIServerPartsTests {
     private static let folders = ["Storage", "Access", "Admission", "Server"]
 
     @Test func foldersNameOnlyTypesOfThoseBefore() throws {
-        let files = try SourceTree.sources.filter { $0.target == "APIServer" }.map { file in
+        let sources = SourceTree.sources.filter { $0.target == "APIServer" && !$0.path.hasSuffix("/Exports.swift") }
+        let files = try sources.map { file in
             let rank = Self.folders.firstIndex { file.path.hasPrefix("Sources/APIServer/\($0)/") }
             return (file: file, rank: try #require(rank, "\(file.path)"))
         }

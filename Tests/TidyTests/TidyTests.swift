@@ -125,7 +125,8 @@ struct TidyTests {
         let words = line.split(separator: " ")
         guard let index = words.firstIndex(of: "import"), index <= 2, index + 1 < words.count else { return nil }
         let isImport = words[..<index].allSatisfy {
-            ["package", "internal", "public", "private", "fileprivate", "@testable", "@preconcurrency"].contains($0)
+            ["package", "internal", "public", "private", "fileprivate", "@testable", "@preconcurrency", "@_exported"]
+                .contains($0)
         }
         guard isImport else { return nil }
         // `import struct Foundation.Data` names a kind first and a member after the dot.

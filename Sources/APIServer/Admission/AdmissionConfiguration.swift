@@ -70,7 +70,7 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     private mutating func readPodSecurity(_ root: ConfigurationField) throws {
         self.podSecurityDefaults = try PodSecurityPolicy(root.child("defaults"))
         let exemptions = root.child("exemptions")
-        func names(_ field: String) -> Set<String> { Set(exemptions.list(field).compactMap(\.value.string)) }
+        func names(_ field: String) -> TextSet { TextSet(exemptions.list(field).compactMap(\.value.string)) }
         self.podSecurityExemptions.usernames = names("usernames")
         self.podSecurityExemptions.runtimeClasses = names("runtimeClasses")
         self.podSecurityExemptions.namespaces = names("namespaces")

@@ -88,10 +88,10 @@ enum ObjectRules {
             Self.resetMetadata(&object, from: old)
             var result = stored
             result.metadata = object.objectMeta
-            result.members["status"] = sent.members["status"]
+            result.encodedMembers["status"] = sent.encodedMembers["status"]
             object = result.underlying
         } else if subresource.isEmpty {
-            sent.members["status"] = stored?.members["status"]
+            sent.encodedMembers["status"] = stored?.encodedMembers["status"]
             object = sent.underlying
         }
     }
@@ -108,7 +108,9 @@ enum ObjectRules {
 
     /// True if an update increments `metadata.generation`.
     static func bumpsGeneration(_ object: Message, from old: Message, _ definition: ResourceDefinition) -> Bool {
-        if let custom = definition.custom, var new = object.unstructured?.members, var old = old.unstructured?.members {
+        if let custom = definition.custom, var new = object.unstructured?.encodedMembers,
+            var old = old.unstructured?.encodedMembers
+        {
             if custom.hasStatus {
                 new["status"] = nil
                 old["status"] = nil

@@ -101,7 +101,7 @@ package struct CELURL: CELObject {
     package var size: Int { 1 }
 
     package func equals(_ other: any CELObject) -> Bool {
-        (other as? CELURL)?.source.utf8.elementsEqual(self.source.utf8) == true
+        (other as? CELURL)?.source == self.source
     }
 
     package func call(_ method: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> CELValue {

@@ -8,7 +8,7 @@ package enum CELKey: Hashable, Sendable {
     package static func == (left: CELKey, right: CELKey) -> Bool {
         switch (left, right) {
         case (.bool(let one), .bool(let other)): one == other
-        case (.string(let one), .string(let other)): one.utf8.elementsEqual(other.utf8)
+        case (.string(let one), .string(let other)): one == other
         case (.int(let one), .int(let other)): one == other
         case (.uint(let one), .uint(let other)): one == other
         case (.int(let one), .uint(let other)), (.uint(let other), .int(let one)): UInt64(exactly: one) == other
@@ -21,7 +21,7 @@ package enum CELKey: Hashable, Sendable {
         case .bool(let value): hasher.combine(value)
         case .int(let value): hasher.combine(UInt64(bitPattern: value))
         case .uint(let value): hasher.combine(value)
-        case .string(let value): for byte in value.utf8 { hasher.combine(byte) }
+        case .string(let value): hasher.combine(value)
         }
     }
 

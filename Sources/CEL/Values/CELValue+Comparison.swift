@@ -4,7 +4,7 @@ extension CELValue: Equatable {
         switch (left, right) {
         case (.null, .null): true
         case (.bool(let one), .bool(let other)): one == other
-        case (.string(let one), .string(let other)): one.utf8.elementsEqual(other.utf8)
+        case (.string(let one), .string(let other)): one == other
         case (.bytes(let one), .bytes(let other)): one == other
         case (.type(let one), .type(let other)): one == other
         case (.list(let one), .list(let other)): one == other

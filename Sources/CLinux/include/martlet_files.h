@@ -6,6 +6,10 @@
  * leaves. Returns a descriptor. */
 int martlet_open_in_root(int directory, const char *path, int flags, unsigned mode);
 
+/* openat2(2) with RESOLVE_BENEATH and RESOLVE_NO_SYMLINKS: a path that leaves `directory` fails with -EXDEV, and one
+ * through a symbolic link with -ELOOP. Returns a descriptor. */
+int martlet_open_beneath(int directory, const char *path, int flags, unsigned mode);
+
 /* statfs(2), reduced to what CRI reports. */
 struct martlet_filesystem {
     int64_t type;

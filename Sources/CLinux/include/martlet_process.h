@@ -10,8 +10,9 @@ struct martlet_spawn {
     int new_session;
 };
 
-/* posix_spawn(3): the child has default signal handlers, no blocked signals and no descriptor above 2. Returns its pid;
- * a path that cannot be executed is an error here, not an exit status. */
+/* Starts a program with default signal handlers, no blocked signals, no descriptor above 2, and the soft descriptor
+ * limit that this process was started with. Returns its pid; a path that cannot be executed is an error here, not an
+ * exit status. */
 int martlet_spawn(const struct martlet_spawn *request);
 
 /* fork(2), for a process of a single thread: 0 in the child. */

@@ -26,7 +26,7 @@ enum SlashPath {
     /// A path's parent directory.
     static func directory(_ path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
-        return self.clean(String(path[...slash]))
+        return self.clean("\(path[..<slash])/")
     }
 
     /// The last name of a path.

@@ -10,7 +10,7 @@ struct SysctlAllowList: Sendable {
         case network = "Net"
 
         /// Nil for a parameter that is the whole machine's.
-        init?(of name: some StringProtocol) {
+        init?(of name: String) {
             if name == "kernel.sem" || ["kernel.shm", "kernel.msg", "fs.mqueue."].contains(where: name.hasPrefix) {
                 self = .communication
             } else if name.hasPrefix("net.") {

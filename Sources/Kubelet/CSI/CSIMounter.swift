@@ -54,10 +54,13 @@ struct CSIMounter: Sendable {
                 attachment: Self.isAttached(volume, description) ? volume.attachment(node: self.nodeName) : ""
             )
             try await FileThreads.run {
-                try record.write(in: paths.directory(volume, pod: pod.metadata.uid))
+                let uid = pod.metadata.uid
+                let own = try ConfinedDirectory(creating: paths.directory(ofPod: uid), mode: 0o750)
+                try record.write(in: own.makeDirectory(paths.directory(volume, pod: uid), mode: 0o750))
+                let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
                 // A block volume's target is for the driver to make: a file that the device is mounted on.
-                try Files.makeDirectories(Files.parent(target), mode: 0o750)
-                if !staging.isEmpty { try Files.makeDirectories(staging, mode: 0o750) }
+                if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
+                if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
             }
             let group = self.group(of: volume, for: pod, description)
             let changesOwnership = group != nil && !isMounted && !volume.isBlock && !driver.can(.volumeMountGroup)
@@ -261,22 +264,27 @@ struct CSIPaths: Hashable, Sendable {
     /// The kubelet's.
     let root: String
 
+    /// The directory of what belongs to no single pod.
+    var shared: String { "\(self.root)/plugins/kubernetes.io/csi" }
+
+    func directory(ofPod uid: String) -> String { "\(self.root)/pods/\(uid)" }
+
     /// A volume's staging path, shared by all pods.
     func staging(_ volume: CSIVolume) -> String {
-        if volume.isBlock { return "\(self.root)/plugins/kubernetes.io/csi/volumeDevices/staging/\(volume.name)" }
-        return "\(self.root)/plugins/kubernetes.io/csi/\(volume.driver)/\(HashName.sha256(volume.handle))/globalmount"
+        if volume.isBlock { return "\(self.shared)/volumeDevices/staging/\(volume.name)" }
+        return "\(self.shared)/\(volume.driver)/\(HashName.sha256(volume.handle))/globalmount"
     }
 
     /// The directory of a pod's volume, which holds the record of it.
     func directory(_ volume: CSIVolume, pod: String) -> String {
         let kind = volume.isBlock ? "volumeDevices" : "volumes"
-        return "\(self.root)/pods/\(pod)/\(kind)/kubernetes.io~csi/\(volume.name)"
+        return "\(self.directory(ofPod: pod))/\(kind)/kubernetes.io~csi/\(volume.name)"
     }
 
     /// The target path at which the volume is published for the pod.
     func target(_ volume: CSIVolume, pod: String) -> String {
         if volume.isBlock {
-            return "\(self.root)/plugins/kubernetes.io/csi/volumeDevices/publish/\(volume.name)/\(pod)"
+            return "\(self.shared)/volumeDevices/publish/\(volume.name)/\(pod)"
         }
         return self.directory(volume, pod: pod) + "/mount"
     }

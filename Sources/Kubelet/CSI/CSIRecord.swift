@@ -14,14 +14,13 @@ struct CSIRecord: Hashable, Sendable {
     var attachment: String
 
     /// Blocking.
-    func write(in directory: String) throws(SyscallError) {
+    func write(in directory: ConfinedDirectory) throws(SyscallError) {
         let json: JSONValue = [
             "driverName": .string(self.driver), "volumeHandle": .string(self.handle),
             "targetPath": .string(self.target), "stagingPath": .string(self.staging),
             "attachmentID": .string(self.attachment),
         ]
-        try Files.makeDirectories(directory, mode: 0o750)
-        try Files.replace("\(directory)/\(Self.name)", with: json.encoded)
+        try Files.replace("\(directory.path)/\(Self.name)", with: json.encoded)
     }
 
     private init?(in directory: String) {

@@ -1,13 +1,26 @@
 internal import KubernetesAPI
+internal import Linux
 
 /// The paths of one pod's files, in the kubelet's standard layout.
 struct PodPaths: Hashable, Sendable {
     let root: String
     let logs: String
+    private let allLogs: String
 
     init(_ configuration: Kubelet.Configuration, _ metadata: MetaV1.ObjectMeta) {
         self.root = "\(configuration.rootDirectory)/pods/\(metadata.uid)"
+        self.allLogs = configuration.podLogsDirectory
         self.logs = "\(configuration.podLogsDirectory)/\(metadata.namespace)_\(metadata.name)_\(metadata.uid)"
+    }
+
+    /// Opens the pod's directory, through which all its files are written, and creates it if it is missing. Blocking.
+    @discardableResult func openRoot() throws(SyscallError) -> ConfinedDirectory {
+        try ConfinedDirectory(creating: self.root, mode: 0o750)
+    }
+
+    /// Creates and opens the directory of the pod's logs. Blocking.
+    @discardableResult func openLogs() throws(SyscallError) -> ConfinedDirectory {
+        try ConfinedDirectory(creating: self.allLogs).makeDirectory(self.logs)
     }
 
     var volumes: String { self.root + "/volumes" }

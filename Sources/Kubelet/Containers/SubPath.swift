@@ -9,19 +9,19 @@ struct SubPath {
     /// Below it; without `..`.
     let path: String
 
-    /// Binds the part to `target`; a directory is made where there is none.
-    func bind(at target: String, _ system: any SystemCalls) throws {
+    /// Binds the part to `target` in the pod's directory; a directory is made where there is none.
+    func bind(at target: String, in pod: ConfinedDirectory, _ system: any SystemCalls) throws {
         let place = try self.open()
         if try system.mountTable().entries.contains(where: { $0.target == target }) {
             if let there = Files.identity(of: target), let here = Files.identity(of: place), there == here { return }
             try system.unmount(target)
         }
-        try Files.makeDirectories(Files.parent(target), mode: 0o750)
+        try pod.makeDirectory(Files.parent(target), mode: 0o750)
         if try Self.status(of: place).st_mode & S_IFMT == S_IFDIR {
-            try Files.makeDirectories(target, mode: 0o750)
+            try pod.makeDirectory(target, mode: 0o750)
         } else {
             // Whatever it is, a file can be its place.
-            try Files.write([], to: target, mode: 0o640)
+            try pod.write([], to: target, mode: 0o640)
         }
         try system.mount(Mount(source: "/proc/self/fd/\(place.number)", target: target, flags: .bind))
     }

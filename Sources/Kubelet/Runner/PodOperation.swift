@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Linux
 internal import Synchronization
 internal import Wire
@@ -83,11 +84,12 @@ struct PodOperation: Sendable {
 
     private func runSandbox(_ attempt: UInt32) async -> Result<ObservedSandbox, OperationError> {
         do {
-            let logs = self.paths.logs
-            try await FileThreads.run { try Files.makeDirectories(logs) }
+            let paths = self.paths
+            _ = try await FileThreads.run { try paths.openLogs() }
             try await self.makeGroup()
             try await self.prepareClaims()
-            let config = try await self.sandboxBuilder().build(attempt: attempt)
+            let builder = try await self.sandboxBuilder()
+            let config = GuardedWork(pod: self.pod).run { builder.build(attempt: attempt) }
             let handler = try await self.runtimeHandler()
             if self.pod.spec.hostUsers == false { try await self.checkUsers(of: handler) }
             let id = try await self.cri.runPodSandbox(config, handler: handler)

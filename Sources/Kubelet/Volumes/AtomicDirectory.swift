@@ -1,4 +1,3 @@
-internal import Glibc
 internal import Linux
 
 /// A directory whose files change all at once: they live in a directory of their own that `..data` points to, and what
@@ -8,40 +7,23 @@ internal import Linux
 ///     volume/..data -> ..2026_11_21.3
 ///     volume/..2026_11_21.3/config.yaml
 struct AtomicDirectory {
-    let path: String
+    let volume: ConfinedDirectory
 
     /// Makes the directory hold exactly the files. Nothing is touched when it does so already.
     func write(_ payload: VolumePayload, group: UInt32?) throws(SyscallError) {
-        let current = self.current
-        if let current, self.holds(payload, in: "\(self.path)/\(current)") { return }
+        let current = Files.linkTarget("\(self.volume.path)/..data")
+        if let current, self.holds(payload, in: "\(self.volume.path)/\(current)") { return }
         let name = Self.nextName(after: current)
-        let directory = "\(self.path)/\(name)"
-        try Files.removeTree(directory)
-        try Files.makeDirectories(directory)
-        try Files.setMode(directory, 0o755)
-        for path in payload.files.keys.sorted() {
-            guard let file = payload.files[path] else { continue }
-            let target = "\(directory)/\(path)"
-            try Files.makeDirectories(Files.parent(target))
-            try Files.write(file.bytes, to: target)
-            var mode = file.mode
-            if let group {
-                try Files.setOwner(target, user: 0, group: group)
-                mode |= (mode & 0o400) >> 3
-            }
-            try Files.setMode(target, mode)
+        try self.volume.remove(name)
+        let directory = try self.volume.makeDirectory(name)
+        try directory.setAccess(mode: 0o755)
+        for (path, file) in payload.files.sorted(by: { $0.key < $1.key }) {
+            let mode = group == nil ? file.mode : file.mode | (file.mode & 0o400) >> 3
+            try directory.write(file.bytes, to: path, mode: mode, group: group)
         }
-        try Files.replaceLink("\(self.path)/..data", with: name)
+        try self.volume.replaceLink("..data", with: name)
         try self.showFiles(payload)
-        if let current { try Files.removeTree("\(self.path)/\(current)") }
-    }
-
-    /// The directory that counts now.
-    private var current: String? {
-        var buffer = [UInt8](repeating: 0, count: 256)
-        let count = readlink("\(self.path)/..data", &buffer, buffer.count)
-        guard count > 0 else { return nil }
-        return String(decoding: buffer[..<count], as: UTF8.self)
+        if let current { try self.volume.remove(current) }
     }
 
     private static func nextName(after current: String?) -> String {
@@ -51,12 +33,12 @@ struct AtomicDirectory {
 
     /// Makes the links for what is new and removes those for what is gone.
     private func showFiles(_ payload: VolumePayload) throws(SyscallError) {
-        let wanted = Set(payload.files.keys.compactMap { $0.split(separator: "/").first.map(String.init) })
-        let there = Set(try Files.names(in: self.path).filter { !$0.hasPrefix("..") })
+        let wanted = TextSet(payload.files.keys.compactMap { $0.split(separator: "/").first.map(String.init) })
+        let there = TextSet(try Files.names(in: self.volume.path).filter { !$0.hasPrefix("..") })
         for name in wanted.subtracting(there).sorted() {
-            try Files.replaceLink("\(self.path)/\(name)", with: "..data/\(name)")
+            try self.volume.replaceLink(name, with: "..data/\(name)")
         }
-        for name in there.subtracting(wanted).sorted() { try Files.remove("\(self.path)/\(name)") }
+        for name in there.subtracting(wanted).sorted() { try self.volume.remove(name) }
     }
 
     private func holds(_ payload: VolumePayload, in directory: String) -> Bool {

@@ -21,14 +21,15 @@ struct VolumeMounter {
     func mount(_ payloads: PayloadBuilder) throws(OperationError) -> [String: String] {
         var places: [String: String] = [:]
         do throws(SyscallError) {
-            try Files.makeDirectories(self.paths.root, mode: 0o750)
+            try self.paths.openRoot()
         } catch {
             throw OperationError("failed to create pod directory: \(error)")
         }
+        var payloadBytes = 0
         // Images are the runtime's to mount.
         for volume in self.pod.spec.volumes where volume.volumeSource.image == nil {
             do {
-                places[volume.name] = try self.mount(volume, payloads)
+                places[volume.name] = try self.mount(volume, payloads, payloadBytes: &payloadBytes)
             } catch {
                 throw OperationError("MountVolume.SetUp failed for volume \"\(volume.name)\" : \(error)")
             }
@@ -36,7 +37,7 @@ struct VolumeMounter {
         return places
     }
 
-    private func mount(_ volume: CoreV1.Volume, _ payloads: PayloadBuilder) throws -> String {
+    private func mount(_ volume: CoreV1.Volume, _ payloads: PayloadBuilder, payloadBytes: inout Int) throws -> String {
         if let place = self.mounted[volume.name] { return place }
         let source = volume.volumeSource
         if let hostPath = source.hostPath {
@@ -44,6 +45,8 @@ struct VolumeMounter {
             return hostPath.path
         }
         if let payload = try payloads.payload(of: source) {
+            payloadBytes += payload.sizeBytes
+            try PayloadBuilder.check(sizeBytes: payloadBytes)
             return try self.mount(payload, named: volume.name, plugin: Self.plugin(source))
         }
         if let emptyDir = source.emptyDir { return try self.mount(emptyDir, named: volume.name) }
@@ -91,18 +94,21 @@ struct VolumeMounter {
 
     private func mount(_ payload: VolumePayload, named name: String, plugin: String) throws -> String {
         let path = self.paths.volume(name, plugin: plugin)
-        try Files.makeDirectories(path)
+        let root = try self.paths.openRoot()
+        try root.makeDirectory(path)
         // Secrets never touch a disk.
         if plugin == "secret" || plugin == "projected" { try self.mountMemory(at: path, options: "mode=0755") }
-        try Files.setMode(path, 0o755)
-        try AtomicDirectory(path: path).write(payload, group: self.group)
+        let volume = try root.makeDirectory(path)
+        try volume.setAccess(mode: 0o755)
+        try AtomicDirectory(volume: volume).write(payload, group: self.group)
         return path
     }
 
     private func mount(_ source: CoreV1.EmptyDirVolumeSource, named name: String) throws -> String {
         let path = self.paths.volume(name, plugin: "empty-dir")
         let isNew = !Files.exists(path)
-        try Files.makeDirectories(path)
+        let root = try self.paths.openRoot()
+        let directory = try root.makeDirectory(path)
         if source.medium == "Memory" {
             let size = source.sizeLimit?.amount.value ?? 0
             try self.mountMemory(at: path, options: size > 0 ? "mode=0777,size=\(size)" : "mode=0777")
@@ -111,12 +117,10 @@ struct VolumeMounter {
         } else if !source.medium.isEmpty {
             throw OperationError("unknown storage medium \"\(source.medium)\"")
         } else if isNew {
-            try Files.setMode(path, 0o777)
+            try directory.setAccess(mode: 0o777)
         }
-        if let group = self.group {
-            try Files.setOwner(path, user: 0, group: group)
-            try Files.setMode(path, 0o2777)
-        }
+        // Opened again, for the file system that may have been mounted on it.
+        if let group = self.group { try root.makeDirectory(path).setAccess(mode: 0o2777, group: group) }
         return path
     }
 

@@ -7,7 +7,9 @@ struct VolumePayload: Hashable, Sendable {
     }
 
     /// By path below the volume: `app/config.yaml`.
-    var files: [String: File] = [:]
+    var files: TextMap<File> = [:]
+    /// The memory or disk space that the files take, with a page of overhead for each.
+    var sizeBytes = 0
 
     /// True if a path names a file and does not escape the volume.
     static func isSafe(_ path: String) -> Bool {

@@ -65,8 +65,8 @@ package enum DefinitionStatus {
 
     /// The names that others have been given.
     private struct Taken {
-        var resources: Set<String> = []
-        var kinds: Set<String> = []
+        var resources: TextSet = []
+        var kinds: TextSet = []
 
         init(_ names: [APIExtensionsV1.CustomResourceDefinitionNames]) {
             for names in names {
@@ -83,7 +83,7 @@ package enum DefinitionStatus {
         let wanted = definition.spec.names
         var names = definition.status.acceptedNames
         var conflict: (reason: String, message: String)?
-        func isFree(_ name: String, accepted: String, others: Set<String>, reason: String) -> Bool {
+        func isFree(_ name: String, accepted: String, others: TextSet, reason: String) -> Bool {
             guard name != accepted, others.contains(name) else { return true }
             conflict = (reason, "\(GoSyntax.quoted(name)) is already in use")
             return false

@@ -48,7 +48,7 @@ struct EmbeddedObjects {
                 Self.errors(in: $0.element, schema: items, at: place.index($0.offset))
             }
         case .object(let object):
-            let inner = object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
+            let inner = object.members.sorted { $0.key < $1.key }.flatMap { member in
                 schema.member(member.key).map { Self.errors(in: member.value, schema: $0, at: place.child(member.key)) }
                     ?? []
             }

@@ -11,7 +11,7 @@ enum JSONPathComparison: String, Hashable, Sendable {
     func holds(_ left: JSONValue, _ right: JSONValue) -> Bool? {
         switch (left, right) {
         case (.string(let left), .string(let right)):
-            self.holds(isLess: left.precedesInBytes(right), isEqual: left == right)
+            self.holds(isLess: left < right, isEqual: left == right)
         case (.integer(let left), .integer(let right)): self.holds(isLess: left < right, isEqual: left == right)
         case (.double(let left), .double(let right)): self.holds(isLess: left < right, isEqual: left == right)
         case (.bool(let left), .bool(let right)):

@@ -123,8 +123,8 @@ struct JSONPathParser {
     private func endOfFilter() -> Substring.Index? {
         var quote: Character?
         var isEscaped = false
-        return self.rest.indices.dropFirst(3).first { index in
-            let character = self.rest[index]
+        return self.rest.unicodeScalars.indices.dropFirst(3).first { index in
+            let character = Character(self.rest.unicodeScalars[index])
             defer { isEscaped = !isEscaped && character == "\\" }
             if let open = quote {
                 if character == open, !isEscaped { quote = nil }

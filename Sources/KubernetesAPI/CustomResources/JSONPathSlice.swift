@@ -13,7 +13,7 @@ struct JSONPathSlice: Hashable, Sendable {
         guard parts.count <= 3 else { return nil }
         var numbers: [Int?] = []
         for part in parts {
-            guard !part.hasPrefix("+"), part.isEmpty || Int(part) != nil else { return nil }
+            guard part.first != "+", part.isEmpty || Int(part) != nil else { return nil }
             numbers.append(Int(part))
         }
         self.isSingle = parts.count == 1

@@ -19,7 +19,7 @@ enum ListElements {
         switch value {
         case .null, .bool, .integer, .double, .string: return []
         case .object(let object):
-            return object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
+            return object.members.sorted { $0.key < $1.key }.flatMap { member in
                 schema.member(member.key).map { Self.duplicates(member.value, schema: $0, at: place.child(member.key)) }
                     ?? []
             }

@@ -33,7 +33,7 @@ struct RuleChecker {
             }
         case .object(let object):
             let isMap = schema.additional != nil
-            for member in object.members.sorted(by: { $0.key.precedesInBytes($1.key) }) {
+            for member in object.members.sorted(by: { $0.key < $1.key }) {
                 guard let inner = schema.member(member.key) else { continue }
                 let innerPlace = isMap ? place.key(member.key) : place.child(member.key)
                 self.check(member.value, schema: inner, at: innerPlace, old: old?[member.key])
@@ -128,7 +128,7 @@ extension RuleChecker {
             case .array(let elements): return .list(elements.map { Self.value($0, schema?.items) })
             case .object(let object):
                 let isMap = schema?.additional != nil || schema == nil
-                let entries = object.members.sorted { $0.key.precedesInBytes($1.key) }.flatMap { member in
+                let entries = object.members.sorted { $0.key < $1.key }.flatMap { member in
                     let value = Self.value(member.value, schema?.member(member.key))
                     return (isMap ? [member.key] : CELFieldName.spellings(member.key)).map { ($0, value) }
                 }

@@ -1,6 +1,6 @@
 /// Validation of each node of a CRD schema, whether or not the schema is structural.
 struct SchemaDeclarationRules {
-    private static let types: Set<String> = ["integer", "number", "boolean", "string", "object", "array"]
+    private static let types: TextSet = ["integer", "number", "boolean", "string", "object", "array"]
 
     private var errors: [FieldError] = []
 

@@ -1,6 +1,6 @@
 /// Takes out of an object what its schema does not know, and notes what that was.
 struct SchemaPruner {
-    private static let typeMembers: Set<String> = ["apiVersion", "kind", "metadata"]
+    private static let typeMembers: TextSet = ["apiVersion", "kind", "metadata"]
 
     /// The paths of what was taken out: `spec.items[0].color`.
     private(set) var unknownFields: [String] = []
@@ -8,7 +8,7 @@ struct SchemaPruner {
     /// Prunes a whole object, whose `apiVersion`, `kind` and `metadata` stay.
     mutating func prune(object: inout JSONValue, _ schema: StructuralSchema) {
         self.prune(&object, schema: schema, at: "", isResource: true)
-        self.unknownFields.sort { $0.precedesInBytes($1) }
+        self.unknownFields.sort { $0 < $1 }
     }
 
     /// Prunes a part of an object.
@@ -44,7 +44,7 @@ struct SchemaPruner {
         case .object(var object):
             value = .null
             let isResource = isResource || schema?.isEmbedded ?? false
-            var unknown: Set<String> = []
+            var unknown: TextSet = []
             for name in object.keys {
                 if isResource, Self.typeMembers.contains(name) { continue }
                 let place = path.isEmpty ? name : "\(path).\(name)"

@@ -79,7 +79,7 @@ extension GoSyntax {
             "[]interface {}{\(elements.map(Self.value).joined(separator: ", "))}"
         case .object(let object):
             "map[string]interface {}{"
-                + object.members.sorted { $0.key.precedesInBytes($1.key) }
+                + object.members.sorted { $0.key < $1.key }
                 .map { "\(Self.quoted($0.key)):\(Self.value($0.value))" }.joined(separator: ", ") + "}"
         }
     }

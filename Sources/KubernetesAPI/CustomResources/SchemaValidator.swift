@@ -105,7 +105,7 @@ struct SchemaValidator {
         if let most = rules.maxProperties, object.count > most {
             self.add(.tooMany(place.path, count: object.count, max: Int(clamping: most)))
         }
-        for member in object.members.sorted(by: { $0.key.precedesInBytes($1.key) }) {
+        for member in object.members.sorted(by: { $0.key < $1.key }) {
             guard let known = schema.member(member.key) else { continue }
             self.validate(member.value, schema: known, at: place.child(member.key), old: old?[member.key])
         }

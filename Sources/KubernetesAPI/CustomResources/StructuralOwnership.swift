@@ -48,7 +48,7 @@ package struct StructuralOwnership: OwnershipSchema {
         case "object": return schema.mapType == "atomic" ? .whole(.object) : .members
         case "array":
             switch schema.listType {
-            case "map": return .keyed(schema.listMapKeys.sorted { $0.precedesInBytes($1) })
+            case "map": return .keyed(schema.listMapKeys.sorted())
             case "set": return .set
             default: return .whole(.list)
             }

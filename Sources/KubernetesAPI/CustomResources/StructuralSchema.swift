@@ -13,7 +13,7 @@ package final class StructuralSchema: Sendable {
     /// `object`, `array`, `string`, `integer`, `number`, `boolean`; empty where the schema does not say.
     package let type: String
     /// The members of an object that are named.
-    package let properties: [String: StructuralSchema]
+    package let properties: TextMap<StructuralSchema>
     /// The `additionalProperties`; nil if none are allowed.
     package let additional: Additional?
     /// The elements of an array.
@@ -82,8 +82,8 @@ package final class StructuralSchema: Sendable {
     /// A schema that says nothing and keeps everything: of versions that have none.
     package static let open = StructuralSchema(["type": "object", "x-kubernetes-preserve-unknown-fields": true])
 
-    private static func schemas(_ json: JSONValue?) -> [String: StructuralSchema] {
-        var schemas: [String: StructuralSchema] = [:]
+    private static func schemas(_ json: JSONValue?) -> TextMap<StructuralSchema> {
+        var schemas: TextMap<StructuralSchema> = [:]
         for member in json?.object ?? [:] { schemas[member.key] = StructuralSchema(member.value) }
         return schemas
     }

@@ -1,10 +1,19 @@
 package import Wire
 
 extension Unstructured.Object {
+    /// The members beside `apiVersion`, `kind` and `metadata` as JSON text. Unlike `members`, it keeps all names apart.
+    package var encodedMembers: TextMap<[UInt8]> {
+        get {
+            guard case .map(let members)? = self.underlying[2] as Value? else { return [:] }
+            return members.mapValues { [UInt8]($0) ?? [] }
+        }
+        set { self.underlying[2] = newValue.isEmpty ? nil : Value.map(newValue.mapValues { .bytes($0) }) }
+    }
+
     /// A member of the object beside `apiVersion`, `kind` and `metadata`; setting nil removes it.
     package subscript(member name: String) -> JSONValue? {
-        get { self.members[name].flatMap { try? JSONParser.parse($0) } }
-        set { self.members[name] = newValue?.encodedByName }
+        get { self.encodedMembers[name].flatMap { try? JSONParser.parse($0) } }
+        set { self.encodedMembers[name] = newValue?.encodedByName }
     }
 
     /// The value at the end of a way through objects; nil where there is none.
@@ -34,7 +43,7 @@ extension Unstructured.Object {
         json["apiVersion"] = .string(self.apiVersion)
         json["kind"] = .string(self.kind)
         json["metadata"] = self.metadataJSON
-        for (name, text) in self.members { json[name] = try? JSONParser.parse(text) }
+        for (name, text) in self.encodedMembers { json[name] = try? JSONParser.parse(text) }
         return JSONValue.object(json).sorted
     }
 

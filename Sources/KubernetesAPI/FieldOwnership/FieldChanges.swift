@@ -69,7 +69,7 @@ struct FieldChanges {
             if o < olds.count, n < news.count, olds[o].name == news[n].name {
                 note(olds[o].name, old: olds[o].value, new: news[n].value)
                 (o, n) = (o + 1, n + 1)
-            } else if n == news.count || (o < olds.count && olds[o].name.precedesInBytes(news[n].name)) {
+            } else if n == news.count || (o < olds.count && olds[o].name < news[n].name) {
                 note(olds[o].name, old: olds[o].value, new: nil)
                 o += 1
             } else {

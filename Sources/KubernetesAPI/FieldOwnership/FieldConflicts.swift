@@ -15,7 +15,7 @@ package struct FieldConflicts: Error, Hashable, Sendable {
 
     /// - Parameter fields: what each manager loses; at least one path.
     init(_ fields: [FieldManagerKey: FieldSet]) {
-        self.list = fields.sorted { $0.key.text.precedesInBytes($1.key.text) }.flatMap { manager, fields in
+        self.list = fields.sorted { $0.key.text < $1.key.text }.flatMap { manager, fields in
             fields.paths.map { Conflict(manager: manager, path: $0) }
         }
     }

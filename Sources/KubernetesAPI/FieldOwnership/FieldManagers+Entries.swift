@@ -28,9 +28,9 @@ extension FieldManagers {
             let (leftTime, rightTime) = (self.owned[left]?.time?.seconds ?? 0, self.owned[right]?.time?.seconds ?? 0)
             if left.operation != right.operation { return left.operation == .apply }
             if leftTime != rightTime { return leftTime < rightTime }
-            if left.manager != right.manager { return left.manager.precedesInBytes(right.manager) }
-            if left.apiVersion != right.apiVersion { return left.apiVersion.precedesInBytes(right.apiVersion) }
-            return left.subresource.precedesInBytes(right.subresource)
+            if left.manager != right.manager { return left.manager < right.manager }
+            if left.apiVersion != right.apiVersion { return left.apiVersion < right.apiVersion }
+            return left.subresource < right.subresource
         }
         return keys.compactMap { key in self.owned[key].map { Self.entry(key, $0) } }
     }

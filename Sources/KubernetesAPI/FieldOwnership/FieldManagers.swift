@@ -63,9 +63,9 @@ package struct FieldManagers: Hashable, Sendable {
         guard count > Self.updatersMax else { return }
         let byAge = updaters.sorted { left, right in
             let (leftTime, rightTime) = (self.owned[left]?.time?.seconds ?? 0, self.owned[right]?.time?.seconds ?? 0)
-            return leftTime == rightTime ? left.text.precedesInBytes(right.text) : leftTime < rightTime
+            return leftTime == rightTime ? left.text < right.text : leftTime < rightTime
         }
-        var firsts: [String: FieldManagerKey] = [:]
+        var firsts: TextMap<FieldManagerKey> = [:]
         for key in byAge {
             guard count > Self.updatersMax else { return }
             guard let owned = self.owned[key] else { continue }

@@ -26,7 +26,7 @@ package enum FieldPathElement: Hashable, Sendable {
 extension FieldPathElement: Comparable {
     package static func < (left: Self, right: Self) -> Bool {
         switch (left, right) {
-        case (.member(let left), .member(let right)): left.precedesInBytes(right)
+        case (.member(let left), .member(let right)): left < right
         case (.keyed(let left), .keyed(let right)): Self.precedes(left, right)
         case (.value(let left), .value(let right)): left.precedes(right)
         case (.index(let left), .index(let right)): left < right
@@ -45,7 +45,7 @@ extension FieldPathElement: Comparable {
 
     private static func precedes(_ left: [Key], _ right: [Key]) -> Bool {
         for (left, right) in zip(left, right) {
-            if left.name != right.name { return left.name.precedesInBytes(right.name) }
+            if left.name != right.name { return left.name < right.name }
             if left.value != right.value { return left.value.precedes(right.value) }
         }
         return left.count < right.count
@@ -72,7 +72,7 @@ extension JSONValue {
         case (.integer(let left), .double(let right)): Double(left) < right
         case (.double(let left), .integer(let right)): left < Double(right)
         case (.double(let left), .double(let right)): left < right
-        case (.string(let left), .string(let right)): left.precedesInBytes(right)
+        case (.string(let left), .string(let right)): left < right
         case (.bool(let left), .bool(let right)): !left && right
         default: self.scalarRank < other.scalarRank
         }
@@ -87,12 +87,5 @@ extension JSONValue {
         case .array: 4
         case .object: 5
         }
-    }
-}
-
-extension String {
-    /// Go's order of strings, which is that of their UTF-8.
-    func precedesInBytes(_ other: String) -> Bool {
-        self.utf8.lexicographicallyPrecedes(other.utf8)
     }
 }

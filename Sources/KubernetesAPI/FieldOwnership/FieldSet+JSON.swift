@@ -71,7 +71,7 @@ extension FieldPathElement {
         case "k:":
             guard case .object(let object) = try JSONParser.parse(String(text)) else { throw Self.unknown(key) }
             let keys = object.members.map { Key(name: $0.key, value: $0.value) }
-            self = .keyed(keys.sorted { $0.name.precedesInBytes($1.name) })
+            self = .keyed(keys.sorted { $0.name < $1.name })
         default: throw Self.unknown(key)
         }
     }

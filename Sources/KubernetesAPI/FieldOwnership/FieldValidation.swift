@@ -42,7 +42,7 @@ struct FieldValidation {
         guard case .object(let object) = value else {
             return self.fail(path, "expected map, got &{\(value.goText)}")
         }
-        for member in object.members.sorted(by: { $0.key.precedesInBytes($1.key) }) {
+        for member in object.members.sorted(by: { $0.key < $1.key }) {
             guard let rules = schema.member(member.key) else {
                 // What follows is not looked at, as in Kubernetes.
                 return self.fail("\(path).\(member.key)", "field not declared in schema")

@@ -22,7 +22,7 @@ package struct JSONTree<Schema: OwnershipSchema>: OwnershipTree {
             self.schema.member(member.key).map {
                 OwnershipMember(name: member.key, value: JSONTree(member.value, $0))
             }
-        }.sorted { $0.name.precedesInBytes($1.name) }
+        }.sorted { $0.name < $1.name }
     }
 
     package var elements: [JSONTree<Schema>] {

@@ -41,5 +41,5 @@ extension JSONValue {
 }
 
 extension JSONObject {
-    fileprivate var sortedByKeys: [Member] { self.members.sorted { $0.key.precedesInBytes($1.key) } }
+    fileprivate var sortedByKeys: [Member] { self.members.sorted { $0.key < $1.key } }
 }

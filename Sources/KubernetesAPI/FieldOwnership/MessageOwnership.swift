@@ -48,7 +48,7 @@ package struct MessageOwnership: OwnershipSchema {
         case .map(let field): field.mapType == "atomic" ? .whole(.object) : .members
         case .list(let field):
             switch field.listType {
-            case "map": .keyed(field.listMapKeys.sorted { $0.precedesInBytes($1) })
+            case "map": .keyed(field.listMapKeys.sorted())
             case "set": .set
             default: .whole(.list)
             }

@@ -61,7 +61,7 @@ package struct MessageTree: OwnershipTree {
             members = values.map { OwnershipMember(name: $0.key, value: Self(elementOf: field, $0.value)) }
         case .value, .null: return []
         }
-        members.sort { $0.name.precedesInBytes($1.name) }
+        members.sort { $0.name < $1.name }
         return members
     }
 

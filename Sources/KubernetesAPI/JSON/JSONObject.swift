@@ -2,7 +2,7 @@
 package struct JSONObject: Sendable {
     package private(set) var members: [Member] = []
     /// Places of keys, kept only for objects with more members than a scan is good for.
-    private var places: [String: Int]?
+    private var places: TextMap<Int>?
 
     package struct Member: Hashable, Sendable {
         package var key: String
@@ -51,7 +51,7 @@ package struct JSONObject: Sendable {
     }
 
     /// Removes many members at the cost of one.
-    mutating func remove(_ keys: Set<String>) {
+    mutating func remove(_ keys: TextSet) {
         guard !keys.isEmpty else { return }
         self.members.removeAll { keys.contains($0.key) }
         self.places = nil
@@ -62,8 +62,8 @@ package struct JSONObject: Sendable {
     var membersByName: [Member] {
         let pairs = zip(self.members, self.members.dropFirst())
         // What comes out of the store mostly is.
-        guard !pairs.allSatisfy({ $0.key.precedesInBytes($1.key) }) else { return self.members }
-        return self.members.sorted { $0.key.precedesInBytes($1.key) }
+        guard !pairs.allSatisfy({ $0.key < $1.key }) else { return self.members }
+        return self.members.sorted { $0.key < $1.key }
     }
 
     /// The index of a member.
@@ -74,7 +74,7 @@ package struct JSONObject: Sendable {
 
     private mutating func index() {
         guard self.members.count > Self.scanMax else { return }
-        self.places = Dictionary(uniqueKeysWithValues: self.members.enumerated().map { ($1.key, $0) })
+        self.places = TextMap(self.members.enumerated().map { ($1.key, $0) })
     }
 }
 

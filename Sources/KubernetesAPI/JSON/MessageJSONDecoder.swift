@@ -96,7 +96,7 @@ package struct MessageJSONDecoder {
             guard case .object(let object) = value else {
                 throw self.mismatch(value, type: "map[string]" + Self.goName(kind), owner: owner)
             }
-            var values: [String: Value] = [:]
+            var values: TextMap<Value> = [:]
             for member in object {
                 self.path.append("." + member.key)
                 try self.refuseNUL(member.key)
@@ -205,7 +205,7 @@ package struct MessageJSONDecoder {
         guard case .object(let object) = value else {
             throw self.mismatch(value, type: "map[string]interface {}", owner: message.schema)
         }
-        var members: [String: Value] = [:]
+        var members: TextMap<Value> = [:]
         for member in object {
             switch member.key {
             case "apiVersion", "kind":

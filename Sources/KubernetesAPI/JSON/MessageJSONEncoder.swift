@@ -103,7 +103,7 @@ package struct MessageJSONEncoder {
             self.writer.raw("]" as StaticString)
         case .map(let values):
             self.writer.raw("{" as StaticString)
-            let keys = values.keys.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
+            let keys = values.keys.sorted()
             for (index, key) in keys.enumerated() {
                 if index > 0 { self.writer.raw("," as StaticString) }
                 self.writer.string(key)
@@ -168,11 +168,11 @@ package struct MessageJSONEncoder {
 
     /// All members by name, as Go writes maps.
     private mutating func unstructured(_ object: Unstructured.Object) {
-        var members = object.members
+        var members = object.encodedMembers
         members["apiVersion"] = JSONValue.string(object.apiVersion).encoded
         members["kind"] = JSONValue.string(object.kind).encoded
         members["metadata"] = object.metadata.underlying.jsonValue.encodedByName
-        for (index, name) in members.keys.sorted(by: { $0.precedesInBytes($1) }).enumerated() {
+        for (index, name) in members.keys.sorted().enumerated() {
             self.writer.raw(index == 0 ? "{" : "," as StaticString)
             self.writer.string(name)
             self.writer.raw(":" as StaticString)

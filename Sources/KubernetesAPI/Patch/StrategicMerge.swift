@@ -18,7 +18,7 @@ enum StrategicMerge {
         try Self.retain(&patch, &result)
         let orders = try Self.takeOrders(&patch)
         let removed = patch.keysOfNull.filter { !$0.hasPrefix(Self.deletePrefix) }
-        result.remove(removed)
+        result.remove(TextSet(removed))
         for change in patch where !removed.contains(change.key) {
             if change.key.hasPrefix(Self.deletePrefix) {
                 let name = String(change.key.dropFirst(Self.deletePrefix.count))
@@ -85,19 +85,19 @@ enum StrategicMerge {
         guard let value = patch[Self.retainKeys] else { return }
         patch[Self.retainKeys] = nil
         guard let elements = value.array else { throw Self.badRetainKeys }
-        let kept = Set(elements.compactMap(\.string))
+        let kept = TextSet(elements.compactMap(\.string))
         // What is null goes anyway: clients name so the members of the union that was chosen before.
         let named = patch.members.filter { !$0.key.hasPrefix("$") && $0.value != .null }.map(\.key)
         guard kept.count == elements.count, named.allSatisfy(kept.contains) else { throw Self.badRetainKeys }
-        original.remove(Set(original.keys).subtracting(kept))
+        original.remove(TextSet(original.keys).subtracting(kept))
     }
 
     private static let badRetainKeys = StatusError.badRequest(
         "invalid patch format of retainKeys"
     )
 
-    private static func takeOrders(_ patch: inout JSONObject) throws(StatusError) -> [String: [JSONValue]] {
-        var orders: [String: [JSONValue]] = [:]
+    private static func takeOrders(_ patch: inout JSONObject) throws(StatusError) -> TextMap<[JSONValue]> {
+        var orders: TextMap<[JSONValue]> = [:]
         let names = patch.keys.filter { $0.hasPrefix(Self.orderPrefix) }
         for name in names {
             guard let order = patch[name]?.array else {
@@ -105,7 +105,7 @@ enum StrategicMerge {
             }
             orders[String(name.dropFirst(Self.orderPrefix.count))] = order
         }
-        patch.remove(Set(names))
+        patch.remove(TextSet(names))
         return orders
     }
 

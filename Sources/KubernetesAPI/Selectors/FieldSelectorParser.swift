@@ -14,13 +14,13 @@ enum FieldSelectorParser {
     }
 
     static func escaped(_ value: String) -> String {
-        value.reduce(into: "") { $0 += #"\,="#.contains($1) ? "\\\($1)" : "\($1)" }
+        value.codePoints.reduce(into: "") { $0 += #"\,="#.contains($1) ? "\\\($1)" : "\($1)" }
     }
 
     private static func terms(_ text: String) -> [String] {
         var terms = [""]
         var isEscaped = false
-        for character in text {
+        for character in text.codePoints {
             if character == ",", !isEscaped {
                 terms.append("")
                 continue
@@ -32,7 +32,7 @@ enum FieldSelectorParser {
     }
 
     private static func parts(of term: String) -> (String, String, String)? {
-        for place in term.indices {
+        for place in term.unicodeScalars.indices {
             for sign in ["!=", "==", "="] where term[place...].hasPrefix(sign) {
                 return (String(term[..<place]), sign, String(term[place...].dropFirst(sign.count)))
             }
@@ -43,7 +43,7 @@ enum FieldSelectorParser {
     private static func unescaped(_ value: String) throws(SelectorError) -> String {
         var result = ""
         var isEscaped = false
-        for character in value {
+        for character in value.codePoints {
             if isEscaped {
                 guard #"\,="#.contains(character) else {
                     throw SelectorError(.syntax, "invalid field selector: invalid escape sequence: \\\(character)")

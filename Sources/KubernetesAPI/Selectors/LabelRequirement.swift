@@ -22,7 +22,7 @@ package struct LabelRequirement: Hashable, Sendable {
 
     /// - Throws: `SelectorError` where key, number of values or a value is not as the operator asks.
     package init(key: String, operator: Operator, values: [String]) throws(SelectorError) {
-        let sorted = Set(values).sorted()
+        let sorted = TextSet(values).sorted()
         let errors = Self.errors(key: key, operator: `operator`, values: sorted)
         guard errors.isEmpty else { throw SelectorError(.syntax, FieldError.aggregate(errors)) }
         self.key = key

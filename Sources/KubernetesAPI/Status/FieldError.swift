@@ -58,7 +58,7 @@ extension FieldError: CustomStringConvertible {
 
     /// Several errors as one text, each text once: `[a: Required value, b: Required value]`.
     package static func aggregate(_ errors: [FieldError]) -> String {
-        var seen: Set<String> = []
+        var seen: TextSet = []
         let texts = errors.map(\.description).filter { seen.insert($0).inserted }
         return texts.count == 1 ? texts[0] : "[\(texts.joined(separator: ", "))]"
     }

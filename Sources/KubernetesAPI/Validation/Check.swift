@@ -125,7 +125,7 @@ enum Check {
 
     /// Reports every value that stands earlier in the list already.
     static func unique(_ values: [(value: String, path: FieldPath)]) -> [FieldError] {
-        var seen: Set<String> = []
+        var seen: TextSet = []
         return values.filter { !$0.value.isEmpty && !seen.insert($0.value).inserted }
             .map { .duplicate($0.path, .string($0.value)) }
     }

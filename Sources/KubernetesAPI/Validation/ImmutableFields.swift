@@ -87,7 +87,7 @@ extension BadValue {
         case .int(let number): self = .integer(number)
         case .bool(let bool): self = .bool(bool)
         case .map(let entries):
-            let texts = entries.compactMapValues { entry in
+            let texts = entries.dictionary { entry in
                 if case .string(let text) = entry { text } else { nil as String? }
             }
             self = .raw(GoSyntax.map(texts))

@@ -5,12 +5,12 @@ enum ObjectMetaRules {
     /// The most bytes of all annotations together, keys and values.
     static let annotationBytesMax = 256 * 1024
 
-    private static let standardFinalizers: Set<String> = [
+    private static let standardFinalizers: TextSet = [
         "kubernetes", "orphan", "foregroundDeletion",
     ]
 
     /// The groups of the servers beside Kubernetes' own, whose finalizers need no prefix.
-    private static let extensionGroups: Set<String> = ["apiextensions.k8s.io", "apiregistration.k8s.io"]
+    private static let extensionGroups: TextSet = ["apiextensions.k8s.io", "apiregistration.k8s.io"]
 
     static func errors(_ metadata: MetaV1.ObjectMeta, _ resource: ResourceDefinition) -> [FieldError] {
         let path: FieldPath = "metadata"
@@ -59,7 +59,7 @@ enum ObjectMetaRules {
         var errors: [FieldError] = []
         for owner in owners {
             let kind = GroupVersionKind(apiVersion: owner.apiVersion, kind: owner.kind)
-            if kind.version.isEmpty {
+            if kind.version.isEmpty || kind.version.contains("/") {
                 errors.append(.invalid(path.child("apiVersion"), owner.apiVersion, "version must not be empty"))
             }
             for (name, value) in [("kind", owner.kind), ("name", owner.name), ("uid", owner.uid)] where value.isEmpty {
@@ -109,7 +109,7 @@ enum ObjectMetaRules {
     static func updateErrors(_ metadata: MetaV1.ObjectMeta, from old: MetaV1.ObjectMeta) -> [FieldError] {
         let path: FieldPath = "metadata"
         var errors: [FieldError] = []
-        let added = Set(metadata.finalizers).subtracting(old.finalizers).sorted()
+        let added = TextSet(metadata.finalizers).subtracting(old.finalizers).sorted()
         if old.deletionTimestamp != nil, !added.isEmpty {
             let detail =
                 "no new finalizers can be added if the object is being deleted, found new finalizers "

@@ -24,17 +24,17 @@ struct SchemaPlan: Sendable {
     var rawJSON: Int?
 
     /// Required by the published schema, but an empty text is one.
-    private static let mayBeEmpty: Set<String> = [
+    private static let mayBeEmpty: TextSet = [
         "k8s.io.api.apps.v1.StatefulSetSpec.serviceName", "k8s.io.api.core.v1.HTTPHeader.value",
         "k8s.io.api.core.v1.Sysctl.value", "k8s.io.api.storage.v1.TokenRequest.audience",
         "k8s.io.api.discovery.v1.ForZone.name",
     ]
 
     /// The table knows only some of its words; its kind has a rule of its own.
-    private static let incompleteEnums: Set<String> = ["k8s.io.api.discovery.v1.EndpointSlice.addressType"]
+    private static let incompleteEnums: TextSet = ["k8s.io.api.discovery.v1.EndpointSlice.addressType"]
 
     /// Messages whose rules say all, but of another place than where they stand.
-    private static let ruledElsewhere: Set<String> = [
+    private static let ruledElsewhere: TextSet = [
         "k8s.io.api.core.v1.DownwardAPIVolumeFile", "k8s.io.api.core.v1.ObjectFieldSelector",
         "k8s.io.api.core.v1.ResourceFieldSelector", "k8s.io.api.core.v1.ServiceAccountTokenProjection",
         "k8s.io.api.core.v1.Taint", "k8s.io.api.core.v1.VolumeMount",

@@ -68,7 +68,9 @@ package enum ObjectWarnings {
 
     /// Custom resources may have the finalizers without a domain that other kinds are refused.
     private static func finalizers(of object: Message, from old: Message?) -> [String] {
-        let added = Set(ObjectMetadata.of(object).finalizers).subtracting(old.map(ObjectMetadata.of)?.finalizers ?? [])
+        let added = TextSet(ObjectMetadata.of(object).finalizers).subtracting(
+            old.map(ObjectMetadata.of)?.finalizers ?? []
+        )
         return added.sorted().filter { !ObjectMetaRules.prefixErrors(ofFinalizer: $0, FieldPath()).isEmpty }.map {
             "metadata.finalizers: \(GoSyntax.quoted($0)): prefer a domain-qualified finalizer name "
                 + ($0.contains(".") ? "including a path (/) " : "")

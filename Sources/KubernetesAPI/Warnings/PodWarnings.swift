@@ -110,7 +110,7 @@ enum PodWarnings {
     }
 
     private static func repeated(_ values: [String], field: String, at path: FieldPath) -> [String] {
-        var seen: Set<String> = []
+        var seen: TextSet = []
         return values.enumerated().filter { !seen.insert($0.element).inserted }.map { index, value in
             "\(path.index(index).child(field)): duplicate \(field) \(GoSyntax.quoted(value))"
         }
@@ -118,7 +118,7 @@ enum PodWarnings {
 
     /// A variable may be set twice where the second value is made from the first: `$(PATH):/more`.
     private static func environment(_ variables: [CoreV1.EnvVar], _ path: FieldPath) -> [String] {
-        var seen: Set<String> = []
+        var seen: TextSet = []
         return variables.enumerated().compactMap { index, variable in
             guard !seen.insert(variable.name).inserted else { return nil }
             let reference = "$(\(variable.name))"

@@ -15,7 +15,7 @@ enum VolumeWarnings {
         ("rbd", "rbd", "deprecated in v1.28, non-functional in v1.31+"),
     ]
     /// Those of which persistent volumes are not warned.
-    private static let silent: Set<String> = ["flocker", "quobyte"]
+    private static let silent: TextSet = ["flocker", "quobyte"]
 
     /// Of a pod's volumes.
     static func texts(_ volumes: [CoreV1.Volume], _ path: FieldPath) -> [String] {
@@ -65,7 +65,7 @@ enum VolumeWarnings {
         return ["\(path.key(name)): fractional byte value \"\(amount)\" is invalid, must be an integer"]
     }
 
-    private static func source(_ source: Message, _ path: FieldPath, except silent: Set<String> = []) -> [String] {
+    private static func source(_ source: Message, _ path: FieldPath, except silent: TextSet = []) -> [String] {
         Self.retired.compactMap { name, shown, text in
             guard !silent.contains(name), let field = source.schema.field(json: name), source.has(field.number) else {
                 return nil

@@ -85,7 +85,7 @@ package struct HTTPAPITransport: APITransport {
         guard let start = header.firstIndex(of: "\"") else { return nil }
         var text = ""
         var isEscaped = false
-        for character in header[start...].dropFirst() {
+        for character in header[start...].dropFirst().codePoints {
             if !isEscaped, character == "\"" { return text }
             isEscaped = !isEscaped && character == "\\"
             if !isEscaped { text.append(character) }

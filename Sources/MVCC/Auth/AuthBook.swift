@@ -4,10 +4,10 @@ package struct AuthBook: Sendable {
     package private(set) var isEnabled: Bool
     /// Goes up with every change of users and roles.
     package private(set) var revision: UInt64
-    private var users: [String: AuthUser]
-    private var roles: [String: AuthRole]
+    private var users: TextMap<AuthUser>
+    private var roles: TextMap<AuthRole>
     /// Each user's readable and writable key ranges, derived from the roles.
-    private var covers: [String: (read: RangeCover, write: RangeCover)] = [:]
+    private var covers: TextMap<(read: RangeCover, write: RangeCover)> = [:]
 
     /// Creates the auth state from stored values; the defaults are those of a new store.
     package init(
@@ -18,8 +18,8 @@ package struct AuthBook: Sendable {
     ) {
         self.isEnabled = isEnabled
         self.revision = revision
-        self.users = Dictionary(users.map { ($0.name, $0) }) { $1 }
-        self.roles = Dictionary(roles.map { ($0.name, $0) }) { $1 }
+        self.users = TextMap(users.map { ($0.name, $0) })
+        self.roles = TextMap(roles.map { ($0.name, $0) })
         self.makeCovers()
     }
 

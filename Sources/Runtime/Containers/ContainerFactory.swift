@@ -135,6 +135,12 @@ struct ContainerFactory: Sendable {
         layers: [String]
     ) throws -> (volumes: [CRI.Mount], root: ContainerdTypes.Mount) {
         let root = try self.context.paths.makeBundle(record.id, users: sandbox.identities)
+        if !record.logPath.isEmpty {
+            // This refuses a log path that leaves the pod's directory, before the shim opens it.
+            try ConfinedDirectory(creating: sandbox.config.logDirectory).makeDirectory(
+                Files.parent(record.logPath) + "/"
+            )
+        }
         var volumes = try self.makeFiles(record, image: image, layers: layers, root: root)
         let users = self.context.paths.files(of: sandbox).users
         var host = HostMounts(self.context.system, bundle: self.context.paths.bundle(record.id), users: users)
@@ -174,7 +180,6 @@ struct ContainerFactory: Sendable {
             try Files.makeDirectories("\(files)/\(name)")
             try Files.setMode("\(files)/\(name)", 0o755)
         }
-        if !record.logPath.isEmpty { try Files.makeDirectories(Files.parent(record.logPath)) }
         let volumes = ImageVolumes(
             system: self.context.system,
             directory: files + "/volumes",

@@ -8,7 +8,7 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
 
     /// Nil when the text is no digest of the one kind that is supported.
     package init?(_ text: some StringProtocol) {
-        guard text.hasPrefix("sha256:") else { return nil }
+        guard text.utf8.starts(with: "sha256:".utf8) else { return nil }
         let digits = text.dropFirst(7)
         let isHex = digits.utf8.allSatisfy { (0x30...0x39).contains($0) || (0x61...0x66).contains($0) }
         guard digits.utf8.count == 64, isHex else { return nil }

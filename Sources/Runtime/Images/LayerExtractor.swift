@@ -11,7 +11,7 @@ enum LayerExtractor {
         /// The digest of the uncompressed layer.
         var diffID: ImageDigest
         /// Directories that the layer needs but does not list, so that they are as the layers below have them.
-        var undescribed: Set<String>
+        var undescribed: TextSet
     }
 
     /// Blocks until done. The directory must exist and be empty.

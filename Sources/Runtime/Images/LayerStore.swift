@@ -56,7 +56,7 @@ final class LayerStore: Sendable {
     /// A layer's content that is not in its place yet.
     struct Unpacked: Sendable {
         fileprivate var directory: String
-        fileprivate var undescribed: Set<String>
+        fileprivate var undescribed: TextSet
     }
 
     /// Unpacks a layer, whatever is below it. The answer is to be put in its place, or to be discarded. Blocks.

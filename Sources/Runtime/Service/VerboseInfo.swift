@@ -95,7 +95,7 @@ extension JSONValue {
             case .bytes(let value): .string(String(decoding: value, as: UTF8.self))
             case .message(let value): JSONValue(value)
             case .list(let values): .array(values.map { JSONValue($0) })
-            case .map(let values): .object(JSONObject(byKey: values.mapValues { JSONValue($0) }))
+            case .map(let values): .object(JSONObject(byKey: values.dictionary { JSONValue($0) }))
             }
     }
 }

@@ -31,7 +31,7 @@ extension GatewayRoute {
 
     /// The route of a request's path; nil where there is none.
     static func of(_ path: some StringProtocol) -> GatewayRoute? {
-        guard let prefix = Self.prefixes.first(where: { path.hasPrefix($0) }) else { return nil }
+        guard let prefix = Self.prefixes.first(where: { path.utf8.starts(with: $0.utf8) }) else { return nil }
         return Self.all[String(path.dropFirst(prefix.count))]
     }
 

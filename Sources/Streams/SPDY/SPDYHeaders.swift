@@ -17,7 +17,7 @@ package struct SPDYHeaders: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        left.fields.elementsEqual(right.fields) { $0 == $1 }
+        left.fields.elementsEqual(right.fields) { $0.0 == $1.0 && $0.1 == $1.1 }
     }
 
     package func hash(into hasher: inout Hasher) {

@@ -12,7 +12,7 @@ extension KubectlSessions {
         $ cordon n1
         node/n1 cordoned
         $ get nodes
-        NAME   STATUS                       ROLES    AGE   VERSION
+        NAME   STATUS                       ROLES    AGE   *VERSION
         n1     Unknown,SchedulingDisabled   <none>   *
         $ uncordon n1
         node/n1 uncordoned
@@ -67,8 +67,8 @@ extension KubectlSessions {
         NAME   READY   UP-TO-DATE   AVAILABLE   AGE
         web    0/3     0            0           *
         $ get deployments -o wide
-        NAME   READY   UP-TO-DATE   AVAILABLE   AGE   CONTAINERS   IMAGES         SELECTOR
-        web    0/3     0            0           *    nginx        nginx:1.14.2   app=web
+        NAME   READY   UP-TO-DATE   AVAILABLE   AGE   *CONTAINERS   IMAGES         SELECTOR
+        web    0/3     0            0           *   nginx        nginx:1.14.2   app=web
         $ get deployments --no-headers --show-labels
         web   0/3   0     0     *   app=web
         $ get deploy web -o name

@@ -1,5 +1,7 @@
 import Foundation
+import Identity
 import KubernetesAPI
+import KubernetesClient
 import TestSupport
 import Transport
 
@@ -24,6 +26,16 @@ struct ParityClient {
     init(client: HTTPClient) throws {
         self.client = client
         self.mask = try NSRegularExpression(pattern: Self.maskedTexts.joined(separator: "|"))
+    }
+
+    /// A client of the fresh kube-apiserver whose answers are to be recorded first; nil unless one is named.
+    static func original() throws -> ParityClient? {
+        guard let kubeconfig = ProcessInfo.processInfo.environment["MARTLET_RECORD_FROM"] else { return nil }
+        let server = try ClientConfiguration(try Kubeconfig(path: kubeconfig).connection(), userAgent: "")
+        guard case .tcp("127.0.0.1", let port) = server.endpoint, let tls = server.tls else {
+            throw TestFailure("\(kubeconfig) must name https://127.0.0.1")
+        }
+        return try ParityClient(client: try TestServer.client(port, tls))
     }
 
     mutating func answer(to request: String) async throws -> JSONValue {

@@ -1,23 +1,19 @@
 import APIServer
-import Foundation
 import Identity
 import KubernetesAPI
-import KubernetesClient
 import Testing
 import Transport
 
 /// Holds our answers against those that kube-apiserver 1.32 gave to the same requests (`Transcripts/README.md`).
 struct ParityTests {
-    /// The kubeconfig of a fresh kube-apiserver, whose answers are to be recorded first.
-    private static let original = ProcessInfo.processInfo.environment["MARTLET_RECORD_FROM"]
-
     @Test(arguments: [
         "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "schemas", "watches",
-        "families", "gated",
+        "families", "gated", "unicode",
     ])
     func answersAreTheOriginals(name: String) async throws {
         var transcript = try ParityRecording(name)
-        if let original = Self.original { try await Self.record(&transcript, from: original) }
+        if let original = try ParityClient.original() { try await Self.record(&transcript, from: original) }
+        try #require(!transcript.exchanges.isEmpty)
         let key = try await ServiceAccountKey()
         try await TestServer.run {
             $0.serviceAccountKey = key
@@ -39,12 +35,8 @@ struct ParityTests {
         }
     }
 
-    private static func record(_ transcript: inout ParityRecording, from kubeconfig: String) async throws {
-        let server = try ClientConfiguration(try Kubeconfig(path: kubeconfig).connection(), userAgent: "")
-        guard case .tcp("127.0.0.1", let port) = server.endpoint, let tls = server.tls else {
-            throw TestFailure("\(kubeconfig) must name https://127.0.0.1")
-        }
-        var client = try ParityClient(client: try TestServer.client(port, tls))
+    private static func record(_ transcript: inout ParityRecording, from original: ParityClient) async throws {
+        var client = original
         for index in transcript.exchanges.indices {
             transcript.exchanges[index].answer = try await client.answer(to: transcript.exchanges[index].request)
         }

@@ -1,5 +1,6 @@
 import Core
 import KubernetesAPI
+import Linux
 import Testing
 import Wire
 
@@ -16,7 +17,7 @@ struct CSIRecordTests {
             staging: "",
             attachment: attachment
         )
-        try record.write(in: directory)
+        try record.write(in: ConfinedDirectory(creating: directory))
     }
 
     @Test func attachedVolumesAreReportedWhileAPodHasThem() throws {

@@ -34,7 +34,7 @@ struct RandomMessage {
             case .repeated: message[field.number] = .list(self.some { $0.value(field, depth) })
             case .map:
                 let pairs = self.some { ($0.text(), $0.value(field, depth)) }
-                message[field.number] = .map(Dictionary(pairs, uniquingKeysWith: { first, _ in first }))
+                message[field.number] = .map(TextMap(pairs.reversed()))
             }
         }
         return message

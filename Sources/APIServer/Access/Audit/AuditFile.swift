@@ -112,7 +112,7 @@ final class AuditFile: Sendable {
         let names = (try? Files.names(in: directory)) ?? []
         let times = names.filter { $0.hasPrefix(prefix) && $0.hasSuffix(suffix) }
             .map { $0.dropFirst(prefix.count).dropLast(suffix.count) }
-            .filter { $0.map { $0.isWholeNumber ? "0" : $0 } == Array("0000-00-00T00-00-00.000") }
+            .filter { String($0.map { $0.isWholeNumber ? "0" : $0 }) == "0000-00-00T00-00-00.000" }
         let oldest = Self.text(self.clock.now() - .seconds(86_400 * self.rotation.ageDaysMax))
         for (index, time) in times.sorted(by: >).enumerated() {
             let isTooMany = self.rotation.backupsMax > 0 && index >= self.rotation.backupsMax

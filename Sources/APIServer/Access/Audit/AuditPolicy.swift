@@ -14,18 +14,18 @@ struct AuditPolicy: Sendable {
     /// A rule as requests are compared with it. Every request is, so that nothing is read from the policy then.
     fileprivate struct Rule {
         var verdict: Verdict
-        var users: Set<String>
+        var users: TextSet
         var userGroups: [String]
-        var verbs: Set<String>
-        var namespaces: Set<String>
+        var verbs: TextSet
+        var namespaces: TextSet
         var resources: [GroupResources]
         var nonResourceURLs: [String]
     }
 
     fileprivate struct GroupResources {
         var group: String
-        var resources: Set<String>
-        var resourceNames: Set<String>
+        var resources: TextSet
+        var resourceNames: TextSet
     }
 
     private let rules: [Rule]
@@ -86,12 +86,12 @@ extension AuditPolicy.Rule {
             omittedStages: Set((policy.omitStages + rule.omitStages).compactMap(AuditStage.init(rawValue:))),
             omitsManagedFields: rule.omitManagedFields ?? policy.omitManagedFields
         )
-        self.users = Set(rule.users)
+        self.users = TextSet(rule.users)
         self.userGroups = rule.userGroups
-        self.verbs = Set(rule.verbs)
-        self.namespaces = Set(rule.namespaces)
+        self.verbs = TextSet(rule.verbs)
+        self.namespaces = TextSet(rule.namespaces)
         self.resources = rule.resources.map {
-            .init(group: $0.group, resources: Set($0.resources), resourceNames: Set($0.resourceNames))
+            .init(group: $0.group, resources: TextSet($0.resources), resourceNames: TextSet($0.resourceNames))
         }
         self.nonResourceURLs = rule.nonResourceURLs
     }

@@ -2,12 +2,12 @@ internal import KubernetesAPI
 
 /// Tokens from a file: lines of `token,user,uid,"group1,group2"` (RFC 4180).
 package struct StaticTokens: TokenVerifier {
-    private let users: [String: User]
+    private let users: TextMap<User>
 
     /// Reads the file's text.
     /// - Throws: when a line has too few fields, or a token twice.
     package init(csv text: String) throws {
-        var users: [String: User] = [:]
+        var users: TextMap<User> = [:]
         for (number, line) in text.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
             let line = line.hasSuffix("\r") ? line.dropLast() : line
             guard !line.isEmpty, !line.hasPrefix("#") else { continue }
@@ -31,13 +31,13 @@ package struct StaticTokens: TokenVerifier {
     private static func fields(_ line: Substring) -> [String] {
         var fields: [String] = [""]
         var isQuoted = false
-        for character in line {
+        for character in line.codePoints {
             switch character {
             case "\"": isQuoted.toggle()
             case "," where !isQuoted: fields.append("")
             default: fields[fields.count - 1].append(character)
             }
         }
-        return fields.map { $0.trimmingPrefix { $0 == " " }.description }
+        return fields.map { String($0.drop { $0 == " " }) }
     }
 }

@@ -109,22 +109,22 @@ private enum Subject {
 }
 
 private struct ResourceRule {
-    var verbs: Set<String>
-    var groups: Set<String>
-    var resources: Set<String>
-    var namespaces: Set<String>
+    var verbs: TextSet
+    var groups: TextSet
+    var resources: TextSet
+    var namespaces: TextSet
     var clusterScope: Bool
 
     init(_ rule: FlowControlV1.ResourcePolicyRule) {
-        self.verbs = Set(rule.verbs)
-        self.groups = Set(rule.apiGroups)
-        self.resources = Set(rule.resources)
-        self.namespaces = Set(rule.namespaces)
+        self.verbs = TextSet(rule.verbs)
+        self.groups = TextSet(rule.apiGroups)
+        self.resources = TextSet(rule.resources)
+        self.namespaces = TextSet(rule.namespaces)
         self.clusterScope = rule.clusterScope
     }
 
     func matches(_ info: RequestInfo) -> Bool {
-        func has(_ set: Set<String>, _ value: String) -> Bool { set.contains("*") || set.contains(value) }
+        func has(_ set: TextSet, _ value: String) -> Bool { set.contains("*") || set.contains(value) }
         let resource = info.subresource.isEmpty ? info.resource : "\(info.resource)/\(info.subresource)"
         guard has(self.verbs, info.verb), has(self.groups, info.group), has(self.resources, resource) else {
             return false
@@ -134,11 +134,11 @@ private struct ResourceRule {
 }
 
 private struct PathRule {
-    var verbs: Set<String>
+    var verbs: TextSet
     var urls: [String]
 
     init(_ rule: FlowControlV1.NonResourcePolicyRule) {
-        self.verbs = Set(rule.verbs)
+        self.verbs = TextSet(rule.verbs)
         self.urls = rule.nonResourceURLs
     }
 

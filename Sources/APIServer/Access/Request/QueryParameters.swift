@@ -10,8 +10,8 @@ struct QueryParameters: Hashable, Sendable {
 
     /// - Parameter text: what follows the `?`, as sent.
     init(_ text: Substring) {
-        for item in text.parts(by: "&") {
-            let parts = item.parts(by: "=", maxSplits: 1, omittingEmptySubsequences: false)
+        for item in text.split(separator: "&") {
+            let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let name = PercentEncoding.decode(parts[0], plusIsSpace: true)
             let value = parts.count > 1 ? PercentEncoding.decode(parts[1], plusIsSpace: true) : ""
             self.values[name, default: []].append(value)

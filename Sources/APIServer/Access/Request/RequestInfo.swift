@@ -25,7 +25,7 @@ struct RequestInfo: Hashable, Sendable {
     init(method: String, path: String, query: QueryParameters) {
         self.path = path
         self.verb = method.lowercased()
-        let segments = path.parts(by: "/").map(String.init)
+        let segments = path.split(separator: "/").map(String.init)
         guard let first = segments.first, first == "api" || first == "apis" else { return }
         let prefixCount = first == "api" ? 2 : 3
         guard segments.count > prefixCount else { return }

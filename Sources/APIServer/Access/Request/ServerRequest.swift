@@ -27,7 +27,7 @@ struct ServerRequest: Sendable {
         notes: RequestNotes = RequestNotes(),
         body: @escaping @Sendable () async throws -> [UInt8] = { [] }
     ) {
-        let parts = target.parts(by: "?", maxSplits: 1, omittingEmptySubsequences: false)
+        let parts = target.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         self.query = parts.count > 1 ? QueryParameters(parts[1]) : QueryParameters()
         let path = PercentEncoding.decode(parts.first ?? "/")
         self.info = RequestInfo(method: method, path: path, query: self.query)

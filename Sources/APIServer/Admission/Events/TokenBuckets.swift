@@ -14,8 +14,8 @@ struct TokenBuckets {
     /// The most recently used buckets, at least so many, are remembered.
     let countMax: Int
     // Two generations: when the first is full the second is dropped, so that no use of a bucket costs a search.
-    private var recent: [String: Bucket] = [:]
-    private var older: [String: Bucket] = [:]
+    private var recent: TextMap<Bucket> = [:]
+    private var older: TextMap<Bucket> = [:]
 
     init(rate: Int, size: Int, countMax: Int) {
         self.rate = rate

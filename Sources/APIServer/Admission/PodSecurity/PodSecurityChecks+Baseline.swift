@@ -2,11 +2,11 @@ internal import KubernetesAPI
 
 /// The checks of the `baseline` Pod Security Standard.
 extension PodSecurityChecks {
-    private static let defaultCapabilities: Set<String> = [
+    private static let defaultCapabilities: TextSet = [
         "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP",
         "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
     ]
-    private static let safeSysctls: [(since: Int, names: Set<String>)] = [
+    private static let safeSysctls: [(since: Int, names: TextSet)] = [
         (
             0,
             [
@@ -27,8 +27,8 @@ extension PodSecurityChecks {
     private static let appArmorAnnotation = "container.apparmor.security.beta.kubernetes.io/"
 
     static func appArmor(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        let allowed: Set<String> = ["RuntimeDefault", "Localhost"]
-        var bad: Set<String> = []
+        let allowed: TextSet = ["RuntimeDefault", "Localhost"]
+        var bad: TextSet = []
         func isBad(_ profile: CoreV1.AppArmorProfile?) -> Bool {
             guard let profile, !allowed.contains(profile.type) else { return false }
             bad.insert(profile.type)
@@ -55,9 +55,9 @@ extension PodSecurityChecks {
     }
 
     static func addedCapabilities(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        var bad: Set<String> = []
+        var bad: TextSet = []
         let names = pod.names { container in
-            let added = Set(container.security?.capabilities?.add ?? []).subtracting(Self.defaultCapabilities)
+            let added = TextSet(container.security?.capabilities?.add ?? []).subtracting(Self.defaultCapabilities)
             bad.formUnion(added)
             return !added.isEmpty
         }
@@ -88,7 +88,7 @@ extension PodSecurityChecks {
     }
 
     static func hostPorts(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        var ports: Set<String> = []
+        var ports: TextSet = []
         let names = pod.names { container in
             let own = container.ports.filter { $0.hostPort != 0 }.map { "\($0.hostPort)" }
             ports.formUnion(own)
@@ -112,7 +112,7 @@ extension PodSecurityChecks {
     }
 
     static func procMount(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        var bad: Set<String> = []
+        var bad: TextSet = []
         let names = pod.names { container in
             guard let mount = container.security?.procMount, mount != "Default" else { return false }
             bad.insert(mount)
@@ -127,9 +127,9 @@ extension PodSecurityChecks {
     }
 
     static func seLinux(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> PodSecurityViolation? {
-        var allowed: Set<String> = ["", "container_t", "container_init_t", "container_kvm_t"]
+        var allowed: TextSet = ["", "container_t", "container_init_t", "container_kvm_t"]
         if level.isAtLeast(31) { allowed.insert("container_engine_t") }
-        var types: Set<String> = []
+        var types: TextSet = []
         var (setsUser, setsRole) = (false, false)
         func isBad(_ options: CoreV1.SELinuxOptions?) -> Bool {
             guard let options else { return false }
@@ -157,7 +157,7 @@ extension PodSecurityChecks {
 
     /// A profile that is set must not be the one that lets everything through.
     static func seccompType(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        var bad: Set<String> = []
+        var bad: TextSet = []
         func isBad(_ profile: CoreV1.SeccompProfile?) -> Bool {
             guard let type = profile?.type, type != "RuntimeDefault", type != "Localhost" else { return false }
             bad.insert(type)
@@ -175,7 +175,9 @@ extension PodSecurityChecks {
     }
 
     static func sysctls(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> PodSecurityViolation? {
-        let safe = Self.safeSysctls.filter { level.isAtLeast($0.since) }.reduce(into: Set()) { $0.formUnion($1.names) }
+        let safe = Self.safeSysctls.filter { level.isAtLeast($0.since) }.reduce(into: TextSet()) {
+            $0.formUnion($1.names)
+        }
         let bad = (pod.security?.sysctls ?? []).map(\.name).filter { !safe.contains($0) }
         guard !bad.isEmpty else { return nil }
         return PodSecurityViolation(reason: "forbidden sysctls", detail: bad.joined(separator: ", "))

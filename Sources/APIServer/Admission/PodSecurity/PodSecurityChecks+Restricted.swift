@@ -3,7 +3,7 @@ internal import Wire
 
 /// The checks of the `restricted` Pod Security Standard.
 extension PodSecurityChecks {
-    private static let allowedVolumes: Set<String> = [
+    private static let allowedVolumes: TextSet = [
         "configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret",
         "image",
     ]
@@ -21,7 +21,7 @@ extension PodSecurityChecks {
     static func droppedCapabilities(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> PodSecurityViolation? {
         if level.isAtLeast(25), pod.isWindows { return nil }
         let keeping = pod.names { !($0.security?.capabilities?.drop.contains("ALL") ?? false) }
-        var added: Set<String> = []
+        var added: TextSet = []
         let adding = pod.names { container in
             let own = (container.security?.capabilities?.add ?? []).filter { $0 != "NET_BIND_SERVICE" }
             added.formUnion(own)
@@ -45,7 +45,7 @@ extension PodSecurityChecks {
 
     static func restrictedVolumes(_ pod: PodUnderCheck) -> PodSecurityViolation? {
         var names: [String] = []
-        var types: Set<String> = []
+        var types: TextSet = []
         for volume in pod.spec.volumes {
             let source = volume.volumeSource.underlying
             let kinds = source.setFields.compactMap { source.schema.field(number: Int($0.number))?.json }

@@ -1,7 +1,7 @@
 /// Exemptions from the Pod Security Standards.
 struct PodSecurityExemptions: Hashable, Sendable {
-    var usernames: Set<String> = []
+    var usernames: TextSet = []
     /// Runtime classes of pods.
-    var runtimeClasses: Set<String> = []
-    var namespaces: Set<String> = []
+    var runtimeClasses: TextSet = []
+    var namespaces: TextSet = []
 }

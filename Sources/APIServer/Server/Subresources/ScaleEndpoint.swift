@@ -145,7 +145,7 @@ struct ScaleEndpoint: Sendable {
         case .message(let selector):
             return try LabelSelector(MetaV1.LabelSelector(underlying: selector)).description
         case .map(let labels):
-            return try LabelSelector(matchLabels: labels.compactMapValues { String($0) }).description
+            return try LabelSelector(matchLabels: labels.dictionary { String($0) }).description
         default: return ""
         }
     }

@@ -8,9 +8,9 @@ struct MediaRange: Hashable, Sendable {
 
     /// Nil when the text is no media range.
     init?(_ text: some StringProtocol) {
-        let parts = Substring(text).parts(by: ";").map { $0.trimmingSpaces() }
+        let parts = Substring(text).split(separator: ";").map { $0.trimmingSpaces() }
         guard let name = parts.first else { return nil }
-        let types = name.parts(by: "/", maxSplits: 1)
+        let types = name.split(separator: "/", maxSplits: 1)
         if types.count == 2 {
             self.type = types[0].lowercased()
             self.subtype = types[1].lowercased()
@@ -21,7 +21,7 @@ struct MediaRange: Hashable, Sendable {
             return nil
         }
         for part in parts.dropFirst() {
-            let pair = part.parts(by: "=", maxSplits: 1).map { $0.trimmingSpaces() }
+            let pair = part.split(separator: "=", maxSplits: 1).map { $0.trimmingSpaces() }
             guard pair.count == 2 else { continue }
             if pair[0] == "q" {
                 self.quality = Double(pair[1]) ?? 1
@@ -41,7 +41,7 @@ struct MediaRange: Hashable, Sendable {
 
     /// The ranges of `Accept` headers, the most wanted first; equal ones in the order they were sent.
     static func list(_ headers: [String]) -> [MediaRange] {
-        let ranges = headers.flatMap { $0.parts(by: ",").compactMap { MediaRange($0) } }
+        let ranges = headers.flatMap { $0.split(separator: ",").compactMap { MediaRange($0) } }
         // `sort` promises no stability, so the place decides between equals.
         return ranges.enumerated()
             .filter { $0.element.quality > 0 }

@@ -39,7 +39,7 @@ enum SigningRequestRules {
     private static func usageErrors(_ usages: [String]) -> [FieldError] {
         let path: FieldPath = "spec.usages"
         guard !usages.isEmpty else { return [.required(path)] }
-        var seen: Set<String> = []
+        var seen: TextSet = []
         let unknown = usages.enumerated().filter { !Self.usages.contains($0.element) }
         let repeated = usages.enumerated().filter { !seen.insert($0.element).inserted }
         return unknown.map { .notSupported(path.index($0.offset), $0.element, Self.usages) }
@@ -77,7 +77,7 @@ enum SigningRequestRules {
         _ conditions: [CertificatesV1.CertificateSigningRequestCondition]
     ) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: Set<String> = []
+        var seen: TextSet = []
         for (index, condition) in conditions.enumerated() {
             let path = FieldPath("status.conditions").index(index)
             errors += Check.required(condition.type, path.child("type"))

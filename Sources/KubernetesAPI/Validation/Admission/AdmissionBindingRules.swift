@@ -39,14 +39,14 @@ enum AdmissionBindingRules {
 
     private static func errors(_ actions: [String], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: Set<String> = []
+        var seen: TextSet = []
         for (index, action) in actions.enumerated() {
             if !Self.actions.contains(action) {
                 errors.append(.notSupported(path.index(index), action, Self.actions))
             }
             if !seen.insert(action).inserted { errors.append(.duplicate(path.index(index), .string(action))) }
         }
-        if seen.isSuperset(of: ["Deny", "Warn"]) {
+        if seen.contains("Deny"), seen.contains("Warn") {
             let shown = actions.map(GoSyntax.quoted).joined(separator: ", ")
             let detail =
                 "must not contain both Deny and Warn (repeating the same validation failure information in the API "

@@ -149,7 +149,7 @@ enum AdmissionPolicyRules {
             let detail = "must not have more than \(Self.annotationsMax) auditAnnotations"
             errors.append(.invalid(path, .raw("[]admissionregistration.AuditAnnotation{}"), detail))
         }
-        var keys: Set<String> = []
+        var keys: TextSet = []
         for (index, annotation) in annotations.enumerated() {
             let key = path.index(index).child("key")
             if name.isEmpty {

@@ -15,7 +15,7 @@ enum MatchConditionRules {
             errors.append(.tooMany(path, count: conditions.count, max: Self.conditionsMax))
         }
         let compiler = AdmissionCompiler(params: hasParams ? .dyn : nil)
-        var names: Set<String> = []
+        var names: TextSet = []
         for (index, condition) in conditions.enumerated() {
             let place = path.index(index)
             let expression = condition.expression.trimmed

@@ -31,7 +31,7 @@ enum MatchResourceRules {
         _ path: FieldPath
     ) -> [FieldError] {
         var errors: [FieldError] = []
-        var names: Set<String> = []
+        var names: TextSet = []
         for (index, name) in rule.resourceNames.enumerated() {
             let place = path.child("resourceNames").index(index)
             errors += Check.name(name, at: place, rule: NameRules.pathSegment)
@@ -88,8 +88,8 @@ enum MatchResourceRules {
         var errors: [FieldError] = []
         if resources.isEmpty { errors.append(.required(path)) }
         let value = BadValue.raw(GoSyntax.list(resources))
-        var withAllSubresources: Set<String> = []
-        var subresourcesOfAll: Set<String> = []
+        var withAllSubresources: TextSet = []
+        var subresourcesOfAll: TextSet = []
         for (index, text) in resources.enumerated() {
             if text.isEmpty { errors.append(.required(path.index(index))) }
             let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)

@@ -65,7 +65,7 @@ enum WebhookRules {
 
     private static func errors(_ hooks: [Hook]) -> [FieldError] {
         var errors: [FieldError] = []
-        var names: Set<String> = []
+        var names: TextSet = []
         for (index, hook) in hooks.enumerated() {
             let path = FieldPath("webhooks").index(index)
             errors += Self.errors(hook, path)
@@ -119,7 +119,7 @@ enum WebhookRules {
         let list = Self.reviewVersions.joined(separator: ", ")
         if versions.isEmpty { return [.required(path, "must specify one of \(list)")] }
         var errors: [FieldError] = []
-        var seen: Set<String> = []
+        var seen: TextSet = []
         for (index, version) in versions.enumerated() {
             guard seen.insert(version).inserted else {
                 errors.append(.invalid(path.index(index), version, "duplicate version"))

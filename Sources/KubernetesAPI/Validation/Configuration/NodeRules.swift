@@ -39,7 +39,7 @@ enum NodeRules {
     private static func taintErrors(_ taints: [CoreV1.Taint]) -> [FieldError] {
         // Kubernetes looks for them here.
         let path: FieldPath = "metadata.taints"
-        var seen: Set<String> = []
+        var seen: TextSet = []
         return taints.enumerated().flatMap { index, taint -> [FieldError] in
             let place = path.index(index)
             var errors = Check.name(taint.key, at: place.child("key"), rule: NameRules.qualifiedName)

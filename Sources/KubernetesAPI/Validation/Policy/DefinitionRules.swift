@@ -45,7 +45,7 @@ enum DefinitionRules {
                 ("spec.scope", definition.spec.scope, old.spec.scope, isEstablished),
                 ("spec.names.kind", definition.spec.names.kind, old.spec.names.kind, isEstablished),
             ]
-            let names = Set(definition.spec.versions.map(\.name))
+            let names = TextSet(definition.spec.versions.map(\.name))
             let stored = definition.status.storedVersions.enumerated().filter { !names.contains($0.element) }
             return pairs.filter { $0.3 && $0.1 != $0.2 }.map { .invalid(FieldPath($0.0), $0.1, Check.immutable) }
                 + stored.map { place, name in
@@ -140,7 +140,7 @@ enum DefinitionRules {
         for (index, version) in versions.enumerated() {
             errors += DefinitionVersionRules.errors(version, path.index(index)) + parts.own[index]
         }
-        if Set(versions.map(\.name)).count < versions.count {
+        if TextSet(versions.map(\.name)).count < versions.count {
             errors.append(.invalid(path, shown, "must contain unique version names"))
         }
         if versions.count(where: \.storage) != 1 {

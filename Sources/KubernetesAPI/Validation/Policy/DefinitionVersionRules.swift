@@ -3,7 +3,7 @@ internal import Wire
 /// Validation of one version of a CRD.
 enum DefinitionVersionRules {
     private static let columnTypes = ["boolean", "date", "integer", "number", "string"]
-    private static let columnFormats: Set<String> = [
+    private static let columnFormats: TextSet = [
         "int32", "int64", "float", "double", "byte", "date", "date-time", "password",
     ]
 

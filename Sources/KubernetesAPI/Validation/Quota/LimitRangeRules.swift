@@ -1,10 +1,10 @@
 /// Validation of LimitRanges.
 enum LimitRangeRules {
-    private static let types: Set<String> = ["Pod", "Container", "PersistentVolumeClaim"]
+    private static let types: TextSet = ["Pod", "Container", "PersistentVolumeClaim"]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.LimitRange.self) { range in
-            var seen: Set<String> = []
+            var seen: TextSet = []
             return range.spec.limits.enumerated().flatMap { index, limit -> [FieldError] in
                 let path = FieldPath("spec.limits").index(index)
                 var errors = Self.typeErrors(limit.type, path.child("type"))
@@ -44,7 +44,7 @@ enum LimitRangeRules {
             errors.append(.required(path.child("limits"), detail))
         }
         errors += names(limit.maxLimitRequestRatio, "maxLimitRequestRatio")
-        var all = Set(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
+        var all = TextSet(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
         if limit.type != "Pod" { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
         return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
     }

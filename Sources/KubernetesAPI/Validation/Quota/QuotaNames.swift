@@ -1,14 +1,14 @@
 /// The names of what quotas and limits count.
 enum QuotaNames {
-    static let compute: Set<String> = [
+    static let compute: TextSet = [
         "cpu", "memory", "ephemeral-storage", "requests.cpu", "requests.memory", "requests.ephemeral-storage",
         "limits.cpu", "limits.memory", "limits.ephemeral-storage",
     ]
-    static let whole: Set<String> = [
+    static let whole: TextSet = [
         "pods", "resourcequotas", "services", "replicationcontrollers", "secrets", "configmaps",
         "persistentvolumeclaims", "services.nodeports", "services.loadbalancers",
     ]
-    private static let containers: Set<String> = ["cpu", "memory", "ephemeral-storage"]
+    private static let containers: TextSet = ["cpu", "memory", "ephemeral-storage"]
     private static let quotas = Self.compute.union(Self.whole).union(["requests.storage"])
 
     static func errors(_ name: String, _ path: FieldPath) -> [FieldError] {

@@ -1,9 +1,9 @@
 /// Validation of ResourceQuotas.
 enum ResourceQuotaRules {
-    private static let scopes: Set<String> = [
+    private static let scopes: TextSet = [
         "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity",
     ]
-    private static let existing: Set<String> = [
+    private static let existing: TextSet = [
         "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "CrossNamespacePodAffinity",
     ]
     private static let existingOnly =

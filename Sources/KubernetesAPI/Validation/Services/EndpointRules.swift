@@ -62,7 +62,7 @@ enum EndpointRules {
 
     private static func errors(_ ports: [DiscoveryV1.EndpointPort], _ path: FieldPath) -> [FieldError] {
         if ports.count > Self.portsMax { return [.tooMany(path, count: ports.count, max: Self.portsMax)] }
-        var names: Set<String> = []
+        var names: TextSet = []
         return ports.enumerated().flatMap { index, port -> [FieldError] in
             let place = path.index(index)
             let name = port.name ?? ""

@@ -46,7 +46,7 @@ enum ServiceAddressRules {
 
     private static func familyErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: Set<String> = []
+        var seen: TextSet = []
         for (index, family) in spec.ipFamilies.enumerated() {
             let place = path.child("ipFamilies").index(index)
             if !Self.families.contains(family) { errors.append(.notSupported(place, family, Self.families)) }

@@ -4,7 +4,7 @@ internal import Wire
 enum ServicePortRules {
     static func errors(_ ports: [CoreV1.ServicePort], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var names: Set<String> = []
+        var names: TextSet = []
         for (index, port) in ports.enumerated() {
             let place = path.index(index)
             if !port.name.isEmpty {
@@ -34,7 +34,7 @@ enum ServicePortRules {
                 .forbidden(path.index(index).child("nodePort"), "may not be used when `type` is 'ClusterIP'")
             }
         }
-        var seen: Set<String> = []
+        var seen: TextSet = []
         for (index, port) in nodePorts where !seen.insert("\(port.protocol)/\(port.nodePort)").inserted {
             errors.append(.duplicate(path.index(index).child("nodePort"), .integer(port.nodePort)))
         }
@@ -42,7 +42,7 @@ enum ServicePortRules {
     }
 
     private static func duplicateErrors(_ ports: [CoreV1.ServicePort], _ path: FieldPath) -> [FieldError] {
-        var seen: Set<String> = []
+        var seen: TextSet = []
         var errors: [FieldError] = []
         for (index, port) in ports.enumerated() where !seen.insert("\(port.protocol)/\(port.port)").inserted {
             let value =

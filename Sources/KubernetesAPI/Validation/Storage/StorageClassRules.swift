@@ -33,10 +33,10 @@ enum StorageClassRules {
 
     private static func errors(_ terms: [CoreV1.TopologySelectorTerm], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: Set<[String: Set<String>]> = []
+        var seen: Set<[String: TextSet]> = []
         for (index, term) in terms.enumerated() {
             let place = path.index(index).child("matchLabelExpressions")
-            var values: [String: Set<String>] = [:]
+            var values: [String: TextSet] = [:]
             for (index, requirement) in term.matchLabelExpressions.enumerated() {
                 let place = place.index(index)
                 if requirement.values.isEmpty { errors.append(.required(place.child("values"))) }
@@ -44,7 +44,7 @@ enum StorageClassRules {
                     requirement.values.enumerated().map { ($1, place.child("values").index($0)) }
                 )
                 errors += Check.name(requirement.key, at: place.child("key"), rule: NameRules.qualifiedName)
-                if values.updateValue(Set(requirement.values), forKey: requirement.key) != nil {
+                if values.updateValue(TextSet(requirement.values), forKey: requirement.key) != nil {
                     errors.append(.duplicate(place.child("key"), .string(requirement.key)))
                 }
             }

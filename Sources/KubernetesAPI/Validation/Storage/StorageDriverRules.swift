@@ -34,7 +34,7 @@ enum StorageDriverRules {
         if let policy = spec.fsGroupPolicy, !policies.contains(policy) {
             errors.append(.notSupported(path.child("fsGroupPolicy"), policy, policies))
         }
-        var audiences: Set<String> = []
+        var audiences: TextSet = []
         for (index, request) in spec.tokenRequests.enumerated() {
             let place = path.child("tokenRequests").index(index)
             guard audiences.insert(request.audience).inserted else {
@@ -56,7 +56,7 @@ enum StorageDriverRules {
 
     private static func errors(_ drivers: [StorageV1.CSINodeDriver], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var names: Set<String> = []
+        var names: TextSet = []
         for (index, driver) in drivers.enumerated() {
             let place = path.index(index)
             errors += Self.nameErrors(driver.name, place.child("name"))
@@ -69,7 +69,7 @@ enum StorageDriverRules {
             if !names.insert(driver.name).inserted {
                 errors.append(.duplicate(place.child("name"), .string(driver.name)))
             }
-            var keys: Set<String> = []
+            var keys: TextSet = []
             for key in driver.topologyKeys {
                 errors += Check.required(key, place)
                 if !keys.insert(key).inserted { errors.append(.duplicate(place, .string(key))) }

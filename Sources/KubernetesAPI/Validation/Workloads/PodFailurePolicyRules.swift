@@ -11,7 +11,7 @@ enum PodFailurePolicyRules {
         guard let policy = spec.podFailurePolicy else { return [] }
         let place = path.child("rules")
         var errors = Check.count(policy.rules, max: Self.rulesMax, place)
-        let names = Set((spec.template.spec.containers + spec.template.spec.initContainers).map(\.name))
+        let names = TextSet((spec.template.spec.containers + spec.template.spec.initContainers).map(\.name))
         for (index, rule) in policy.rules.enumerated() {
             errors += Self.errors(in: rule, spec: spec, containers: names, at: place.index(index))
         }
@@ -21,7 +21,7 @@ enum PodFailurePolicyRules {
     private static func errors(
         in rule: BatchV1.PodFailurePolicyRule,
         spec: BatchV1.JobSpec,
-        containers: Set<String>,
+        containers: TextSet,
         at path: FieldPath
     ) -> [FieldError] {
         var errors = Self.wordErrors(in: rule.action, words: Self.actions, at: path.child("action"))
@@ -45,7 +45,7 @@ enum PodFailurePolicyRules {
 
     private static func errors(
         _ codes: BatchV1.PodFailurePolicyOnExitCodesRequirement,
-        containers: Set<String>,
+        containers: TextSet,
         _ path: FieldPath
     ) -> [FieldError] {
         var errors = Self.wordErrors(in: codes.operator, words: ["In", "NotIn"], at: path.child("operator"))

@@ -2,7 +2,7 @@ internal import Wire
 
 /// Validation of StatefulSets.
 enum StatefulSetRules {
-    private static let changeable: Set<String> = [
+    private static let changeable: TextSet = [
         "replicas", "ordinals", "template", "updateStrategy", "persistentVolumeClaimRetentionPolicy", "minReadySeconds",
     ]
 

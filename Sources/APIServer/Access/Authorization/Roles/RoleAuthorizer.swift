@@ -123,7 +123,7 @@ struct RoleAuthorizer: Authorizer {
         guard let role = self.clusterRoles.find(name: reference.name) else { return [] }
         guard role.aggregationRule != nil else { return role.rules }
         var rules = role.rules
-        var seen: Set<String> = [role.metadata.name]
+        var seen: TextSet = [role.metadata.name]
         var waiting = [role]
         while let aggregate = waiting.popLast() {
             let selectors = aggregate.aggregationRule?.clusterRoleSelectors.compactMap { try? LabelSelector($0) } ?? []

@@ -1,0 +1,52 @@
+import Foundation
+import Testing
+
+/// Strings are compared and searched by their bytes (`Sources/Core/README.md`).
+struct ByteWiseTextTests {
+    /// The beginnings of the mangled names of the standard library's operations that go by grapheme clusters or by
+    /// canonical equivalence.
+    private static let operations = [
+        "$sSS2eeoi": "==", "$sSysE2eeoi": "==", "$sSysE2neoi": "!=", "$sSS2teoi": "switch", "$sSS1loi": "<",
+        "$sSysE1loi": "<", "$sSS9hasPrefix": "hasPrefix", "$sSy9hasPrefix": "hasPrefix",
+        "$sSysE9hasPrefix": "hasPrefix",
+        "$sSS9hasSuffix": "hasSuffix", "$sSy9hasSuffix": "hasSuffix", "$sSysE9hasSuffix": "hasSuffix",
+        "$sSy17_StringProcessing": "contains or split", "$sSS5countSivg": "count", "$sSS12makeIterator": "for-in",
+        "$sSS5index5after": "index(after:)", "$sSs5index5after": "index(after:)", "$sSSySJ": "subscript",
+        "$sSsySJ": "subscript", "$sSJSQsWP": "a search for a Character",
+    ]
+
+    /// These parse only their own arguments and our own declarations.
+    private static let exempt = ["Signals", "martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"]
+
+    private static let files = SourceTree.sources.filter { !Self.exempt.contains($0.target) }
+
+    @Test func everyTargetSeesTheByteWiseOperations() {
+        let exporting = Self.files.filter { $0.lines.contains("@_exported public import Core") }.map(\.target)
+        #expect(Set(Self.files.map(\.target)).subtracting(exporting) == ["Core"])
+    }
+
+    /// Only the compiled code tells which overload an expression uses.
+    @Test func noSourceUsesAGraphemeWiseOperation() throws {
+        let objects = Self.files.map { ".build/debug/\($0.target).build/\(URL(filePath: $0.path).lastPathComponent).o" }
+        let symbols = try SourceTree.run("nm", ["--undefined-only", "--print-file-name"] + objects)
+        try #require(symbols.status == 0, "\(symbols.output.suffix(500))")
+        let lines = symbols.output.utf8.split(separator: UInt8(ascii: "\n"))
+        let found = lines.compactMap { line -> String? in
+            guard let start = line.firstIndex(of: UInt8(ascii: "$")) else { return nil }
+            let (file, symbol) = (line.prefix { $0 != UInt8(ascii: ":") }, line[start...])
+            guard symbol.starts(with: "$sS".utf8) else { return nil }
+            return Self.operations.first { symbol.starts(with: $0.key.utf8) }.map { "\(Substring(file)): \($0.value)" }
+        }
+        #expect(lines.count > objects.count)
+        #expect(found.isEmpty, "\(found.joined(separator: "\n"))")
+    }
+
+    /// Validation and Pod Security see text before anything has restricted it to ASCII.
+    @Test func setsOfUnvalidatedTextKeepAllElements() {
+        let folders = ["Sources/KubernetesAPI/Validation/", "Sources/APIServer/Admission/PodSecurity/"]
+        let found = Self.files.filter { folders.contains(where: $0.path.hasPrefix) }.flatMap { file in
+            file.code.filter { $0.text.contains("Set<String>") }.map { "\(file.path):\($0.number)" }
+        }
+        #expect(found.isEmpty, "use `TextSet`:\n\(found.joined(separator: "\n"))")
+    }
+}
