@@ -11,7 +11,7 @@ package struct CELProgram: Sendable {
     /// The same for the match conditions of one webhook or policy: `RuntimeCELCostBudgetMatchConditions`.
     package static let matchCostLimit: UInt64 = 2_500_000
     /// More complaints about one expression than this are not shown.
-    private static let issuesMax = 100
+    static let issuesMax = 100
 
     /// The expression's text.
     package let text: String

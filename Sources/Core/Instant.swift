@@ -28,14 +28,8 @@ package struct Instant: Comparable, Hashable, Sendable {
 
     /// The moment `duration` later; the end of time where that lies beyond it.
     package static func + (instant: Instant, duration: Duration) -> Instant {
-        let (seconds, attoseconds) = duration.components
-        let (whole, overflow) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
-        let (span, spanOverflow) = whole.addingReportingOverflow(attoseconds / 1_000_000_000)
-        let (sum, sumOverflow) = instant.nanosecondsSinceEpoch.addingReportingOverflow(span)
-        if overflow || spanOverflow || sumOverflow {
-            return Instant(nanosecondsSinceEpoch: duration < .zero ? .min : .max)
-        }
-        return Instant(nanosecondsSinceEpoch: sum)
+        let sum = Int128(instant.nanosecondsSinceEpoch) + duration.attoseconds / 1_000_000_000
+        return Instant(nanosecondsSinceEpoch: Int64(clamping: sum))
     }
 
     /// The moment `duration` earlier.
@@ -51,10 +45,5 @@ package struct Instant: Comparable, Hashable, Sendable {
 
 extension Duration {
     /// The duration in whole nanoseconds, saturated at the range of `Int64` (292 years).
-    package var nanoseconds: Int64 {
-        let (seconds, attoseconds) = self.components
-        let (product, overflow) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
-        guard !overflow else { return seconds < 0 ? .min : .max }
-        return product.addingReportingOverflow(attoseconds / 1_000_000_000).partialValue
-    }
+    package var nanoseconds: Int64 { Int64(clamping: self.attoseconds / 1_000_000_000) }
 }

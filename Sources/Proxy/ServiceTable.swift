@@ -8,10 +8,21 @@ struct ServiceTable {
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
     /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
+    /// The most table entries for one Service.
+    static let entriesMax = 2_000_000
 
     var nodeName: String
     /// The node's `topology.kubernetes.io/zone`.
     var zone: String?
+
+    /// An upper bound for the table entries of a Service, cheap to compute. Every port is served at every address by
+    /// every endpoint, so a small object can ask for more entries than a node has memory for.
+    static func entryCount(of service: CoreV1.Service, slices: [DiscoveryV1.EndpointSlice]) -> Int {
+        let spec = service.spec
+        let addresses = 2 + spec.externalIPs.count + service.status.loadBalancer.ingress.count
+        let endpoints = slices.reduce(1) { $0 + $1.endpoints.count }
+        return addresses.times(endpoints).plus(spec.loadBalancerSourceRanges.count).times(spec.ports.count)
+    }
 
     /// The ports of a Service, for each of its cluster addresses.
     func ports(of service: CoreV1.Service, slices: [DiscoveryV1.EndpointSlice]) -> [ServicePort] {

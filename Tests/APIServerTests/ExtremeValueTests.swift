@@ -47,4 +47,19 @@ struct ExtremeValueTests {
             #expect(answer.status == 201)
         }
     }
+
+    @Test func theLastGenerationSurvivesADeletionAndAnUpdate() async throws {
+        try await TestServer.run { server in
+            let metadata = #""metadata":{"name":"a","generation":\#(Int64.max),"finalizers":["a.test/b"]}"#
+            try await server.make(Self.core + "/configmaps", "{\(metadata)}")
+            let deleted = try await server.send("DELETE", Self.core + "/configmaps/a")
+            #expect(deleted["metadata"]?["generation"] == .integer(.max))
+
+            let drivers = "/apis/storage.k8s.io/v1/csidrivers"
+            try await server.make(drivers, #"{\#(metadata),"spec":{}}"#)
+            let patch = #"{"spec":{"requiresRepublish":true}}"#
+            let type: HTTPHeaders = ["content-type": "application/merge-patch+json"]
+            #expect(try await server.send("PATCH", drivers + "/a", patch, headers: type).status == 200)
+        }
+    }
 }

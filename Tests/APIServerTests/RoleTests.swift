@@ -188,6 +188,11 @@ struct RoleTests {
                     + #"(groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:"#
                     + "\n" + #"{APIGroups:[""], Resources:["resourcequotas"], Verbs:["delete"]}"#
             )
+            // A rule stands for all combinations of its lists, which are counted before they are made.
+            let many = JSONValue.array((0..<23).map { .string("n\($0)") }).text
+            let rule = #"{"apiGroups":\#(many),"resources":\#(many),"verbs":\#(many),"resourceNames":\#(many)}"#
+            let large = try await send("roles", #"{"metadata":{"name":"large"},"rules":[\#(rule)]}"#)
+            #expect(large.status == 403 && large["message"]?.string?.contains("too many combinations") == true)
             func binding(_ role: String) -> String {
                 """
                 {"metadata":{"name":"b-\(role)"},"roleRef":{"apiGroup":"rbac.authorization.k8s.io",

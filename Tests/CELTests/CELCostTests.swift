@@ -59,4 +59,34 @@ struct CELCostTests {
         #expect(try Self.outcome("list == list", limit: .max).result == .success(.bool(true)))
         #expect(try Self.outcome("list == list", limit: 0).result == .failure(.costLimitExceeded))
     }
+
+    /// An expression that applies `step` to `v` so many times, starting from `start`.
+    private static func repeated(_ step: String, times: Int, from start: String) -> String {
+        "[\(start)]" + String(repeating: ".map(v, \(step))", count: times)
+    }
+
+    @Test("work that cel-go's costs overlook is paid for")
+    func hiddenWork() throws {
+        let long = Self.repeated("v + v", times: 7, from: "text + ''")
+        let expressions = [
+            Self.repeated("v + v", times: 14, from: "list") + ".size() > 0",
+            Self.repeated("dyn([v, v])", times: 17, from: "dyn([])") + ".isSorted()",
+            "\(long).all(v, v.indexOf(v + 'y') < 0)",
+            "list.all(a, !text.matches('(?:x?){500}y'))",
+        ]
+        for text in expressions {
+            #expect(try Self.outcome(text, limit: 10_000).result == .failure(.costLimitExceeded), "\(text)")
+        }
+    }
+
+    @Test("types and patterns that are small to write and large to check are refused")
+    func compilation() {
+        let error = #expect(throws: CELCompileError.self) {
+            try Self.outcome(Self.repeated("{v: v}", times: 19, from: "1"))
+        }
+        #expect(error?.description.contains("expression is too complex to type check") == true)
+        #expect(throws: RegexSyntaxError.self) {
+            try LinearRegex("(?i)" + String(repeating: #"[\x01-\x{7ff}]"#, count: 100))
+        }
+    }
 }

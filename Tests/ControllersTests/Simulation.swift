@@ -2,6 +2,7 @@ import Controllers
 import Core
 import KubernetesAPI
 import KubernetesClient
+import NIOCore
 import Testing
 import Wire
 
@@ -100,19 +101,28 @@ struct Simulation {
     /// Lets the controllers work until there is nothing left to do now; an issue is recorded if that takes forever.
     mutating func settle(sourceLocation: SourceLocation = #_sourceLocation) {
         for _ in 0..<10_000 {
-            var didWork = false
-            for place in self.loops.indices {
-                let answer = self.answerer
-                guard let result = self.loops[place].step(self.world, now: self.now, answer: answer) else { continue }
-                didWork = true
-                for refusal in ControllerRights.refusals(of: result, by: self.loops[place].name) {
+            let didWork = self.step { result, controller in
+                for refusal in ControllerRights.refusals(of: result, by: controller) {
                     Issue.record("\(refusal)", sourceLocation: sourceLocation)
                 }
-                self.carryOut(result)
             }
             if !didWork { return }
         }
         Issue.record("the controllers must come to rest", sourceLocation: sourceLocation)
+    }
+
+    /// Lets each controller work on one key, and returns false if none had work.
+    /// - Parameter inspect: sees each decision, and the name of its controller, before it is carried out.
+    mutating func step(inspect: (Reconciliation, String) -> Void = { _, _ in }) -> Bool {
+        var didWork = false
+        for place in self.loops.indices {
+            let answer = self.answerer
+            guard let result = self.loops[place].step(self.world, now: self.now, answer: answer) else { continue }
+            didWork = true
+            inspect(result, self.loops[place].name)
+            self.carryOut(result)
+        }
+        return didWork
     }
 
     /// Settles, starts the pods that wait, and so on until nothing changes.
@@ -138,7 +148,13 @@ struct Simulation {
     }
 
     private var server: (APIRequest) -> Inquiry.Answer {
-        { [scales, metrics] request in
+        { [scales, metrics, allows] request in
+            if request.resource == AuthorizationV1.SubjectAccessReview.resource, let body = request.body {
+                return Inquiry.Answer {
+                    let review = try AuthorizationV1.SubjectAccessReview(json: Array(buffer: body))
+                    return ["status": ["allowed": .bool(allows(review.spec))]]
+                }
+            }
             let key = ObjectKey(namespace: request.namespace ?? "", name: request.name ?? "")
             let answer = request.subresource == "scale" ? scales[key]?.underlying.jsonValue : metrics[request.path]
             let missing = StatusError.notFound(request.resource.groupResource, key.name)
@@ -202,7 +218,6 @@ struct Simulation {
         case .requireVersion(let resource, let key, let version):
             let metadata: MetaV1.ObjectMeta? = self.world[resource][key].map { $0[1] }
             return metadata?.resourceVersion ?? "" == version ? "" : nil
-        case .requireAllowed(let question): return self.allows(question) ? "" : nil
         }
     }
 
@@ -217,7 +232,7 @@ struct Simulation {
     }
 
     @discardableResult
-    private mutating func create(_ object: Message, in resource: GroupVersionResource? = nil) -> String {
+    mutating func create(_ object: Message, in resource: GroupVersionResource? = nil) -> String {
         var object = object
         var metadata: MetaV1.ObjectMeta = object[1]
         self.names += 1
@@ -242,7 +257,8 @@ struct Simulation {
         return counted
     }
 
-    private mutating func store(_ object: Message, in resource: GroupVersionResource? = nil) {
+    /// Replaces an object as it is given.
+    mutating func store(_ object: Message, in resource: GroupVersionResource? = nil) {
         self.version += 1
         var object = object
         var metadata: MetaV1.ObjectMeta = object[1]

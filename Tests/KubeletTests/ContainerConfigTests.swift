@@ -68,7 +68,7 @@ struct ContainerConfigTests {
     @Test(arguments: [
         ("nameserver 127.0.0.53\nsearch .\n", ["9.9.9.9"]),
         ("nameserver 127.0.0.53\nnameserver 1.1.1.1\n", ["127.0.0.53", "1.1.1.1"]),
-        ("nameserver 1.1.1.1\n", ["1.1.1.1"]), ("", []),
+        ("nameserver 1.1.1.1\n", ["1.1.1.1"]), ("", []), ("nameserver ::1\n", ["9.9.9.9"]),
     ])
     func podsAskTheServersBehindAStub(text: String, servers: [String]) throws {
         try Scratch.with { root in
@@ -182,11 +182,11 @@ struct ContainerConfigTests {
         #expect(resources.memoryLimitInBytes == 64 << 20)
     }
 
-    @Test func commandIsExpanded() {
+    @Test func commandIsExpanded() throws {
         var container = CoreV1.Container { $0.name = "c" }
         container.command = ["/bin/$(TOOL)"]
         container.args = ["$$(TOOL)", "$(NONE)"]
-        let config = ContainerConfigBuilder(
+        let config = try ContainerConfigBuilder(
             pod: makePod("c"),
             container: container,
             request: StartRequest(name: "c", sandboxID: "s", attempt: 2, restartCount: 2, images: ["c": "sha256:1"]),

@@ -18,10 +18,15 @@ struct EnvironmentTests {
         Expansion(text: "$(A", expected: "$(A"),
         Expansion(text: "cost: 5$", expected: "cost: 5$"),
         Expansion(text: "$A", expected: "$A"),
+        Expansion(text: "$$$(A)$()$(B$$", expected: "$1$()$(B$"),
+        Expansion(text: "$($(A))", expected: "$($(A))"),
+        Expansion(text: "\u{600}$(A)\u{301}", expected: "\u{600}1\u{301}"),
     ])
-    func variablesAreExpanded(example: Expansion) {
+    func variablesAreExpanded(example: Expansion) throws {
         let values = ["A": "1", "B": "2"]
-        #expect(VariableExpansion.expand(example.text) { values[$0] } == example.expected)
+        var expansion = VariableExpansion(bytesMax: 100)
+        let expanded = try expansion.expand(example.text, in: "the test") { values[$0] }
+        #expect(expanded == example.expected)
     }
 
     private static func builder(_ pod: CoreV1.Pod, _ references: ReferencedObjects) -> EnvironmentBuilder {

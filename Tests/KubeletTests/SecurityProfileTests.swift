@@ -41,7 +41,7 @@ struct SecurityProfileTests {
         #expect(profile(true).profileType == .unconfined)
     }
 
-    @Test func theRuntimeIsGivenTheFile() {
+    @Test func theRuntimeIsGivenTheFile() throws {
         var pod = makePod("c")
         pod.spec.securityContext = CoreV1.PodSecurityContext {
             $0.seccompProfile = CoreV1.SeccompProfile { $0.type = "Localhost" }
@@ -55,7 +55,7 @@ struct SecurityProfileTests {
             mounts: []
         )
         builder.seccompFile = "/k/seccomp/x.json"
-        let profile = builder.build().linux.securityContext.seccomp
+        let profile = try builder.build().linux.securityContext.seccomp
         #expect(profile.profileType == .localhost)
         #expect(profile.localhostRef == "/k/seccomp/x.json")
     }

@@ -200,4 +200,14 @@ struct ServiceTableTests {
         port.isInternalTrafficLocal = true
         #expect(port.internalEndpoints.count == 3)
     }
+
+    @Test func theEntriesOfAServiceAreCountedWithoutMakingThem() {
+        let slices = [self.slice(Array(repeating: ("10.244.0.2", true), count: 100))]
+        #expect(ServiceTable.entryCount(of: self.service(), slices: slices) == 202)
+        let large = self.service {
+            $0.spec.ports = Array(repeating: $0.spec.ports[0], count: 200)
+            $0.spec.externalIPs = Array(repeating: "192.0.2.1", count: 100)
+        }
+        #expect(ServiceTable.entryCount(of: large, slices: slices) > ServiceTable.entriesMax)
+    }
 }

@@ -96,6 +96,12 @@ struct RoleEscalation: AdmissionStep {
     private func check(_ rules: [RBACV1.PolicyRule], _ attributes: AdmissionAttributes) throws {
         let user = attributes.user
         let held = self.roles.policyRules(of: user, namespace: attributes.object.objectMeta.namespace)
+        guard RuleMatching.canCompare(rules, with: held) else {
+            throw attributes.forbidden(
+                "the role has too many combinations of apiGroups, resources, verbs and resourceNames to check that you "
+                    + "hold them all; split it into smaller roles, or ask for the \"escalate\" or \"bind\" verb"
+            )
+        }
         let missing = RuleMatching.uncovered(rules, by: held)
         guard !missing.isEmpty else { return }
         let groups = user.groups.map(GoSyntax.quoted).joined(separator: " ")

@@ -1,3 +1,5 @@
+internal import Core
+
 extension CELCostEstimator {
     private static let tenth = 0.1
     private static let quarter = 0.25
@@ -146,7 +148,9 @@ extension CELCostEstimator {
         old: CELSizeEstimate,
         new: CELSizeEstimate
     ) -> CELSizeEstimate {
-        func count(_ size: UInt64, _ old: UInt64) -> UInt64 { UInt64(clampingUp: Double(size) / Double(old)) }
+        func count(_ size: UInt64, _ old: UInt64) -> UInt64 {
+            (Double(size) / Double(old)).rounded(.up).saturated(to: UInt64.self)
+        }
         var times = CELSizeEstimate.exactly(0)
         var kept = CELSizeEstimate.exactly(0)
         // An empty text is replaced around every character.

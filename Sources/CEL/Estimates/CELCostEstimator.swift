@@ -1,3 +1,5 @@
+internal import Core
+
 /// Finds what an expression may cost at most, from the sizes that its variables may have (cel-go's `checker/cost.go`
 /// as Kubernetes 1.32 has it). Kubernetes refuses rules by this number, so it is the same, odd as it is in places.
 struct CELCostEstimator {

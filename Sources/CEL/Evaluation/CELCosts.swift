@@ -1,5 +1,8 @@
 /// The runtime costs of calls (cel-go's `interpreter/runtimecost.go`, Kubernetes' `cel/library/cost.go`).
 enum CELCosts {
+    /// The work that a call may do before it has a hidden cost, so that ordinary calls cost what they do in cel-go.
+    private static let freeSteps: UInt64 = 1_000
+
     /// A tenth of a size for each time it is walked over, rounded up: what walking over a text costs.
     static func tenths(_ size: UInt64, times: UInt64 = 1) -> UInt64 { (size * times + 9) / 10 }
 
@@ -63,14 +66,19 @@ enum CELCosts {
     /// A call's extra cost beyond cel-go's, which counts only the outermost sizes: a value that holds the same list
     /// many times, or a string that grows multiplicatively, would otherwise be traversed or built for free.
     static func hiddenCost(of name: String, isMethod: Bool, _ arguments: [CELValue], left: UInt64) -> UInt64 {
-        let free: UInt64 = 1_000
-        let most = free + 10 * (min(left, CELProgram.objectCostLimit) + 1)
+        let most = Self.freeSteps + 10 * (min(left, CELProgram.objectCostLimit) + 1)
         let sizes = { arguments.prefix(2).map { $0.deepSize(atMost: most) } }
         var walked: UInt64 = 0
         switch name {
-        case "_==_", "_!=_": walked = sizes().min() ?? 0
-        case "@in", "sets.contains", "sets.equivalent", "sets.intersects", "indexOf", "lastIndexOf", "strings.quote":
+        case "_==_", "_!=_": walked = Self.smallestSize(among: arguments, atMost: most)
+        case "@in", "sets.contains", "sets.equivalent", "sets.intersects", "indexOf", "lastIndexOf", "strings.quote",
+            "isSorted", "sum", "min", "max":
             walked = sizes().max() ?? 0
+        case "_+_":
+            // cel-go joins lists without copying them, which makes it cheap to double one again and again.
+            if case .list(let left)? = arguments.first, case .list(let right)? = arguments.last {
+                walked = UInt64(left.count + right.count)
+            }
         case "format":
             // Each number may take many digits to be told.
             walked = sizes().reduce(0, +) + UInt64(arguments.last?.size ?? 0) * 100
@@ -80,6 +88,29 @@ enum CELCosts {
             walked = sizes()[0] + UInt64(arguments[0].size) * UInt64(arguments.count > 1 ? arguments[1].size : 0)
         default: break
         }
-        return walked > free ? (walked - free) / 10 : 0
+        return Self.hiddenCost(ofSteps: walked + Self.textSteps(of: name, arguments))
+    }
+
+    /// The extra cost of work that cel-go does not count.
+    static func hiddenCost(ofSteps steps: UInt64) -> UInt64 { (max(steps, Self.freeSteps) - Self.freeSteps) / 10 }
+
+    /// The work of measuring a call's strings, and of searching for one in another, at 100 bytes a step.
+    private static func textSteps(of name: String, _ arguments: [CELValue]) -> UInt64 {
+        let lengths = arguments.compactMap { argument -> UInt64? in
+            guard case .string(let text) = argument else { return nil }
+            return UInt64(text.utf8.count)
+        }
+        let isSearch = lengths.count > 1 && ["indexOf", "lastIndexOf", "replace", "split"].contains(name)
+        return (lengths.reduce(0, +) + (isSearch ? lengths[0] * lengths[1] : 0)) / 100
+    }
+
+    /// The deep size of the smallest value, found without walking all of the larger ones.
+    private static func smallestSize(among values: [CELValue], atMost most: UInt64) -> UInt64 {
+        var bound = Self.freeSteps
+        while true {
+            let size = values.map { $0.deepSize(atMost: bound) }.min() ?? 0
+            guard size >= bound, bound < most else { return size }
+            bound = min(2 * size, most)
+        }
     }
 }

@@ -9,21 +9,26 @@ extension CELEvaluator {
         if let target { arguments.append(try self.evaluate(target)) }
         for expression in expressions { arguments.append(try self.evaluate(expression)) }
         if let short = try self.optionalChoice(name, arguments) { return short }
-        try self.spend(CELCosts.cost(of: name, isMethod: target != nil, arguments))
+        // The hidden cost comes first, because it refuses values that are too large even to be measured.
         let left = self.costLimit - self.cost
         try self.spend(CELCosts.hiddenCost(of: name, isMethod: target != nil, arguments, left: left))
+        try self.spend(CELCosts.cost(of: name, isMethod: target != nil, arguments))
         let value = try self.value(of: name, isMethod: target != nil, arguments)
         if name == "join" { try self.spend(CELCosts.tenths(UInt64(value.size), times: 2)) }
         return value
     }
 
-    private func value(
+    private mutating func value(
         of name: String,
         isMethod: Bool,
         _ arguments: [CELValue]
     ) throws(CELEvaluationError) -> CELValue {
         if ["matches", "find", "findAll"].contains(name) {
-            return try CELMatching(regexes: self.program.regexes).call(name, arguments)
+            var matching = CELMatching(regexes: self.program.regexes)
+            let value = try matching.call(name, arguments)
+            // A short pattern with counted repetitions is a long program.
+            try self.spend(CELCosts.hiddenCost(ofSteps: UInt64(matching.steps / 10)))
+            return value
         }
         if isMethod, let first = arguments.first {
             return try CELMethods.call(name, on: first, arguments: Array(arguments.dropFirst()))
@@ -49,25 +54,27 @@ extension CELEvaluator {
 private struct CELMatching {
     /// Those of the program's literals.
     let regexes: [String: LinearRegex]
+    /// The steps that the search took.
+    var steps = 0
 
-    func call(_ name: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> CELValue {
+    mutating func call(_ name: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> CELValue {
         guard arguments.count > 1, case .string(let text) = arguments[0], case .string(let pattern) = arguments[1]
         else { throw .noSuchOverload }
         let regex = try self.regex(pattern)
         switch (name, arguments.count) {
         case ("matches", 2):
-            guard let isFound = regex.isFound(in: text) else { throw .costLimitExceeded }
+            guard let isFound = regex.isFound(in: text, steps: &self.steps) else { throw .costLimitExceeded }
             return .bool(isFound)
         case ("find", 2):
-            guard let found = regex.first(in: text) else { throw .costLimitExceeded }
-            return .string(found)
+            guard let found = regex.all(in: text, limit: 1, steps: &self.steps) else { throw .costLimitExceeded }
+            return .string(found.first ?? "")
         case ("findAll", 2), ("findAll", 3):
             var limit = -1
             if arguments.count == 3 {
                 guard case .int(let count) = arguments[2] else { throw .noSuchOverload }
                 limit = Int(count)
             }
-            guard let found = regex.all(in: text, limit: limit) else { throw .costLimitExceeded }
+            guard let found = regex.all(in: text, limit: limit, steps: &self.steps) else { throw .costLimitExceeded }
             return .list(found.map { .string($0) })
         default: throw .noSuchOverload
         }

@@ -1,4 +1,7 @@
 extension CELEvaluator {
+    /// The variables of each round. They are made on demand, since a macro that stops early pays only for its rounds.
+    private typealias Rounds = LazyMapSequence<Range<Int>, [CELValue]>
+
     /// The macros. What a round costs beside its predicate is what cel-go's expansion into a fold costs: the
     /// loop's condition, the accumulator's reads and the step's calls.
     mutating func comprehend(_ comprehension: CELComprehension) throws(CELEvaluationError) -> CELValue {
@@ -12,16 +15,15 @@ extension CELEvaluator {
         }
     }
 
-    /// The variables of each round.
     private static func rounds(
         _ names: [String],
         over range: CELValue
-    ) throws(CELEvaluationError) -> [[CELValue]] {
+    ) throws(CELEvaluationError) -> Rounds {
         switch range {
-        case .list(let elements) where names.count == 1: return elements.map { [$0] }
-        case .list(let elements): return elements.enumerated().map { [.int(Int64($0.offset)), $0.element] }
-        case .map(let map) where names.count == 1: return map.keys.map { [$0.value] }
-        case .map(let map): return map.keys.map { [$0.value, map[key: $0] ?? .null] }
+        case .list(let elements) where names.count == 1: return elements.indices.lazy.map { [elements[$0]] }
+        case .list(let elements): return elements.indices.lazy.map { [.int(Int64($0)), elements[$0]] }
+        case .map(let map) where names.count == 1: return map.keys.indices.lazy.map { [map.keys[$0].value] }
+        case .map(let map): return map.keys.indices.lazy.map { [map.keys[$0].value, map[key: map.keys[$0]] ?? .null] }
         default: throw .noSuchOverload
         }
     }
@@ -32,7 +34,7 @@ extension CELEvaluator {
 
     private mutating func quantify(
         _ comprehension: CELComprehension,
-        _ rounds: [[CELValue]],
+        _ rounds: Rounds,
         decisive: Bool,
         roundCost: UInt64
     ) throws(CELEvaluationError) -> CELValue {
@@ -57,7 +59,7 @@ extension CELEvaluator {
 
     private mutating func existsOne(
         _ comprehension: CELComprehension,
-        _ rounds: [[CELValue]]
+        _ rounds: Rounds
     ) throws(CELEvaluationError) -> CELValue {
         var count = 0
         for round in rounds {
@@ -71,7 +73,7 @@ extension CELEvaluator {
 
     private mutating func collect(
         _ comprehension: CELComprehension,
-        _ rounds: [[CELValue]]
+        _ rounds: Rounds
     ) throws(CELEvaluationError) -> CELValue {
         var collected: [CELValue] = []
         try self.spend(10)
@@ -95,7 +97,7 @@ extension CELEvaluator {
 
     private mutating func collectMap(
         _ comprehension: CELComprehension,
-        _ rounds: [[CELValue]]
+        _ rounds: Rounds
     ) throws(CELEvaluationError) -> CELValue {
         var collected = CELMap()
         try self.spend(30)

@@ -1,3 +1,5 @@
+internal import Core
+
 /// Walks an expression with its variables and counts what that costs, as cel-go's runtime cost tracker does.
 struct CELEvaluator {
     let program: CELProgram
@@ -15,8 +17,7 @@ struct CELEvaluator {
     private static let mapCost: UInt64 = 30
 
     mutating func spend(_ units: UInt64) throws(CELEvaluationError) {
-        let (sum, overflow) = self.cost.addingReportingOverflow(units)
-        self.cost = overflow ? .max : sum
+        self.cost = self.cost.plus(units)
         guard self.cost <= self.costLimit else { throw .costLimitExceeded }
     }
 

@@ -18,20 +18,27 @@ package struct LinearRegex: Sendable {
 
     /// True if any part of the text matches; nil when the step limit is exceeded.
     package func isFound(in text: String) -> Bool? {
-        var search = RegexSearch(program: self.program, text: Array(text.unicodeScalars), stepsLeft: Self.stepsMax)
-        let found = search.first(from: 0, isAnyEnough: true) != nil
-        return search.stepsLeft < 0 ? nil : found
+        var steps = 0
+        return self.isFound(in: text, steps: &steps)
     }
 
-    /// The leftmost match, "" where there is none; nil when that takes too long to tell.
-    package func first(in text: String) -> String? {
-        guard let all = self.all(in: text, limit: 1) else { return nil }
-        return all.first ?? ""
+    /// Like `isFound(in:)`, and adds the steps taken to `steps`.
+    func isFound(in text: String, steps: inout Int) -> Bool? {
+        var search = RegexSearch(program: self.program, text: Array(text.unicodeScalars), stepsLeft: Self.stepsMax)
+        let found = search.first(from: 0, isAnyEnough: true) != nil
+        steps += Self.stepsMax - search.stepsLeft
+        return search.stepsLeft < 0 ? nil : found
     }
 
     /// The matches from left to right that do not overlap, at most so many (negative: all); nil when that takes too
     /// long to tell.
     package func all(in text: String, limit: Int) -> [String]? {
+        var steps = 0
+        return self.all(in: text, limit: limit, steps: &steps)
+    }
+
+    /// Like `all(in:limit:)`, and adds the steps taken to `steps`.
+    func all(in text: String, limit: Int, steps: inout Int) -> [String]? {
         let scalars = Array(text.unicodeScalars)
         var search = RegexSearch(program: self.program, text: scalars, stepsLeft: Self.stepsMax)
         var matches: [String] = []
@@ -49,6 +56,7 @@ package struct LinearRegex: Sendable {
             previousEnd = match.upperBound
             position = match.isEmpty ? match.upperBound + 1 : match.upperBound
         }
+        steps += Self.stepsMax - search.stepsLeft
         return search.stepsLeft < 0 ? nil : matches
     }
 }

@@ -4,6 +4,8 @@ struct RegexParser {
     static let depthMax = 250
     /// The maximum repeat count, including nested counted repetitions.
     private static let countMax = 1_000
+    /// The number of code points whose other case is looked up for one pattern.
+    private static let foldedMax = 200_000
 
     /// The inline flags, as set by `(?ims)` and the like.
     struct Flags {
@@ -17,6 +19,7 @@ struct RegexParser {
     var position = 0
     var flags = Flags()
     var depth = 0
+    private var foldedCount = 0
 
     init(_ pattern: String) {
         self.source = Array(pattern.unicodeScalars)
@@ -27,6 +30,7 @@ struct RegexParser {
         guard self.position == self.source.count else {
             throw RegexSyntaxError(code: .unexpectedParenthesis, part: self.text(0))
         }
+        guard self.foldedCount <= Self.foldedMax else { throw RegexSyntaxError(code: .tooLarge, part: self.text(0)) }
         return node
     }
 
@@ -125,7 +129,12 @@ struct RegexParser {
         }
     }
 
-    func folded(_ set: RegexSet) -> RegexSet { self.flags.ignoresCase ? set.ignoringCase : set }
+    /// The set with both cases of its letters, if the flags ask for that. Past the limit `parse()` will fail.
+    mutating func folded(_ set: RegexSet) -> RegexSet {
+        guard self.flags.ignoresCase else { return set }
+        self.foldedCount += set.ranges.reduce(0) { $0 + min($1.count, RegexSet.foldedRangeMax) }
+        return self.foldedCount > Self.foldedMax ? set : set.ignoringCase
+    }
 
     private mutating func quotation() -> [RegexNode] {
         self.position += 2

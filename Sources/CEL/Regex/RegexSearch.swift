@@ -36,6 +36,7 @@ struct RegexSearch {
             step: for thread in threads {
                 switch self.program[thread.place] {
                 case .set(let set):
+                    self.stepsLeft -= (set.ranges.count + set.classes.count) / 64
                     if let scalar, set.contains(scalar) {
                         self.enter(thread.place + 1, position: position + 1, start: thread.start, into: &next)
                     }

@@ -16,7 +16,7 @@ struct RegexSet: Sendable {
 
     private static let last: UInt32 = 0x10FFFF
     /// A range longer than this has its cases looked up in ASCII only.
-    private static let foldedRangeMax = 2_048
+    static let foldedRangeMax = 2_048
 
     static let all = RegexSet(ranges: [0...Self.last])
     static let allButNewline = RegexSet(ranges: [0...9, 11...Self.last])

@@ -32,7 +32,7 @@ struct CELLiteralCheck {
         case "timestamp" where target == nil: isGood = CELTimestamp(text) != nil
         default: return
         }
-        guard !isGood else { return }
+        guard !isGood, self.issues.count < CELProgram.issuesMax else { return }
         let offset = arguments[place].offset
         self.issues.append((offset, CELSyntaxError("invalid \(name) argument", at: offset, in: self.source)))
     }

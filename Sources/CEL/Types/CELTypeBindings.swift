@@ -1,15 +1,22 @@
 /// The type parameter bindings inferred by the checker so far.
-struct CELTypeBindings {
+final class CELTypeBindings {
+    /// The parts of types that one expression may visit. Macros can double the size of a type with a few characters.
+    private static let stepsMax = 1_000_000
+
+    private var steps = 0
     private var types: [String: CELType] = [:]
     /// The parameters in the order in which they were bound, so that a vain attempt can be undone.
     private var order: [String] = []
 
+    /// True once the work limit is reached. From then on every type resolves to `error`.
+    var isExhausted: Bool { self.steps > Self.stepsMax }
+
     /// True if the given type is assignable to the wanted one; binds type parameters along the way.
-    mutating func assign(_ wanted: CELType, from given: CELType) -> Bool {
+    func assign(_ wanted: CELType, from given: CELType) -> Bool {
         self.assign([wanted], from: [given])
     }
 
-    mutating func assign(_ wanted: [CELType], from given: [CELType]) -> Bool {
+    func assign(_ wanted: [CELType], from given: [CELType]) -> Bool {
         guard wanted.count == given.count else { return false }
         let before = self.order.count
         for (one, other) in zip(wanted, given) where !self.isAssignable(one, other) {
@@ -20,7 +27,7 @@ struct CELTypeBindings {
         return true
     }
 
-    private mutating func isAssignable(_ wanted: CELType, _ given: CELType) -> Bool {
+    private func isAssignable(_ wanted: CELType, _ given: CELType) -> Bool {
         let (wanted, given) = (self.resolved(wanted), self.resolved(given))
         if case .parameter(let name) = given { return self.bind(name, to: wanted) }
         if case .parameter(let name) = wanted { return self.bind(name, to: given) }
@@ -46,7 +53,7 @@ struct CELTypeBindings {
         }
     }
 
-    private mutating func bind(_ name: String, to type: CELType) -> Bool {
+    private func bind(_ name: String, to type: CELType) -> Bool {
         if type == .parameter(name) { return true }
         guard !self.holds(type, name) else { return false }
         self.types[name] = type
@@ -65,6 +72,8 @@ struct CELTypeBindings {
     }
 
     private func resolved(_ type: CELType) -> CELType {
+        self.steps += 1
+        guard !self.isExhausted else { return .error }
         var type = type
         while case .parameter(let name) = type, let bound = self.types[name] { type = bound }
         return type

@@ -6,7 +6,7 @@ struct CELTypeChecker {
     private(set) var issues: [(offset: Int, issue: CELSyntaxError)] = []
     /// The variables of the macros around, the innermost last.
     private var scopes: [[String: CELType]] = []
-    var bindings = CELTypeBindings()
+    let bindings = CELTypeBindings()
     private var parameterCount = 0
 
     init(source: [Unicode.Scalar], environment: CELEnvironment) {
@@ -17,7 +17,8 @@ struct CELTypeChecker {
     /// The type of a whole expression.
     mutating func result(_ expression: CELExpression) -> CELType {
         let type = self.check(expression)
-        return self.bindings.substitute(type, isFinal: true)
+        let result = self.bindings.substitute(type, isFinal: true)
+        return self.bindings.isExhausted ? self.fail("expression is too complex to type check", 0) : result
     }
 
     mutating func check(_ expression: CELExpression) -> CELType {
@@ -147,6 +148,8 @@ struct CELTypeChecker {
     // MARK: the checker's own means
 
     mutating func fail(_ message: String, _ offset: Int) -> CELType {
+        // Each issue holds a copy of its line of the source.
+        guard self.issues.count < CELProgram.issuesMax else { return .error }
         self.issues.append((offset, CELSyntaxError(message, at: offset, in: self.source)))
         return .error
     }

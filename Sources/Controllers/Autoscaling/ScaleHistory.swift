@@ -125,5 +125,5 @@ extension ScaleHistory.Verdict {
 
 extension Int {
     /// The whole part of a number of replicas or percent, within what the API can hold; 0 for one that is no number.
-    init(replicas: Double) { self = replicas > 0 ? Int(Swift.min(replicas, Double(Int32.max))) : 0 }
+    init(replicas: Double) { self = Int(Swift.max(0, replicas.saturated(to: Int32.self))) }
 }

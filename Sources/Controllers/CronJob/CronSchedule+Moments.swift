@@ -7,7 +7,7 @@ extension CronSchedule {
     package func next(after instant: Instant, offset: (Instant) -> Duration) -> Instant? {
         switch self.rule {
         case .every(let seconds):
-            return Instant(nanosecondsSinceEpoch: instant.secondsSinceEpoch * 1_000_000_000) + .seconds(seconds)
+            return Instant(nanosecondsSinceEpoch: instant.secondsSinceEpoch.times(1_000_000_000)) + .seconds(seconds)
         case .at(let minutes, let hours, let days, let months, let weekdays):
             var moment = Self.minute(after: instant)
             let end = instant + .seconds(5 * 366 * 86_400)
@@ -58,6 +58,6 @@ extension CronSchedule {
 
     private static func minute(after instant: Instant) -> Instant {
         let minute = instant.secondsSinceEpoch / 60 + 1
-        return Instant(nanosecondsSinceEpoch: minute * 60 * 1_000_000_000)
+        return Instant(nanosecondsSinceEpoch: minute.times(60_000_000_000))
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -27,7 +28,7 @@ extension Rollout {
         }
         if self.isSaturated { return self.oldSets.filter { $0.replicas > 0 }.compactMap { self.resize($0, to: 0) } }
         guard self.isRolling else { return [] }
-        let allowed = self.desired > 0 ? self.desired + self.maxSurge : 0
+        let allowed = self.desired > 0 ? self.replicasMax : 0
         return self.proportions(active, allowed: allowed).compactMap { self.resize($0.0, to: $0.1) }
     }
 
@@ -65,8 +66,8 @@ extension Rollout {
         // Somebody took the note away: the size as it is comes close.
         if before <= 0 { before = self.deployment.status.replicas }
         guard before > 0 else { return 0 }
-        let size = Double(set.replicas) * Double(self.desired + self.maxSurge) / Double(before)
-        return Int(size.rounded(.toNearestOrAwayFromZero)) - set.replicas
+        let size = Double(set.replicas) * Double(self.replicasMax) / Double(before)
+        return Int(size.rounded(.toNearestOrAwayFromZero).saturated(to: Int32.self)) - set.replicas
     }
 
     private func newSetSize(_ newSet: AppsV1.ReplicaSet) -> Int {
@@ -115,7 +116,7 @@ extension Rollout {
     /// Notes the sizes that the deployment means to reach.
     func noteSizes(on metadata: inout MetaV1.ObjectMeta) {
         metadata.annotations[DeploymentLabels.desiredReplicas] = String(self.desired)
-        metadata.annotations[DeploymentLabels.maxReplicas] = String(self.desired + self.maxSurge)
+        metadata.annotations[DeploymentLabels.maxReplicas] = String(self.replicasMax)
     }
 
     /// `spec.replicas` has changed since the replica sets were last sized.

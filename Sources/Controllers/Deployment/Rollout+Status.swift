@@ -33,7 +33,7 @@ extension Rollout {
         status.observedGeneration = self.deployment.metadata.generation
         status.replicas = Int32(clamping: Self.actualReplicas(of: self.allSets))
         status.updatedReplicas = Int32(clamping: self.newSet?.status.replicas ?? 0)
-        status.readyReplicas = self.allSets.reduce(0) { $0 + $1.status.readyReplicas }
+        status.readyReplicas = self.allSets.reduce(0) { $0.plus($1.status.readyReplicas) }
         status.availableReplicas = Int32(clamping: available)
         status.unavailableReplicas = Int32(clamping: max(0, Self.replicas(of: self.allSets) - available))
         return status

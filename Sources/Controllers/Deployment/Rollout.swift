@@ -38,6 +38,8 @@ struct Rollout {
 
     /// The resolved `maxSurge`: the number of pods allowed above the desired count.
     var maxSurge: Int { self.isRolling ? self.fenceposts.surge : 0 }
+    /// The most pods that all sets together may have, within what a ReplicaSet can ask for.
+    var replicasMax: Int { Int(Int32(clamping: self.desired + self.maxSurge)) }
     /// The resolved `maxUnavailable`: the number of desired pods that may be unavailable.
     var maxUnavailable: Int { self.isRolling ? min(self.fenceposts.unavailable, self.desired) : 0 }
 
@@ -68,7 +70,7 @@ struct Rollout {
         guard self.isRolling else { return self.desired }
         let current = Int(self.newSet?.spec.replicas ?? 0)
         let total = Self.replicas(of: self.allSets)
-        let room = self.desired + self.maxSurge - total
+        let room = self.replicasMax - total
         guard room > 0 else { return current }
         return current + min(room, max(0, self.desired - current))
     }

@@ -10,13 +10,16 @@ struct IndexSet: Hashable {
 
     /// Reads the text; what is no range, or not below `limit`, is passed over.
     init(_ text: String, limit: Int) {
+        var runs: [Range<Int>] = []
         for part in text.split(separator: ",") {
             let ends = part.split(separator: "-").compactMap { Int($0) }
             guard let first = ends.first, let last = ends.last, first >= 0, first <= last, first < limit else {
                 continue
             }
-            self.ranges.insert(contentsOf: first..<min(last, limit - 1) + 1)
+            runs.append(first..<min(last, limit - 1) + 1)
         }
+        // Inserting the runs one by one takes quadratic time if the text has them in descending order.
+        self.ranges = RangeSet(runs)
     }
 
     var count: Int { self.ranges.ranges.reduce(0) { $0 + $1.count } }

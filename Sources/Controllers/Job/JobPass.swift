@@ -50,8 +50,9 @@ struct JobPass {
     /// Makes a count of the pods that were noted before and have been let go since.
     private mutating func countReleased() {
         let isReleased = { [pods] (uid: String) in !pods.isHeld(uid) }
-        self.updated.status.succeeded &+= Int32(self.noted.succeeded.count(where: isReleased))
-        self.updated.status.failed &+= Int32(self.noted.failed.count(where: isReleased))
+        let status = self.updated.status
+        self.updated.status.succeeded = status.succeeded.plus(Int32(self.noted.succeeded.count(where: isReleased)))
+        self.updated.status.failed = status.failed.plus(Int32(self.noted.failed.count(where: isReleased)))
         self.noted.succeeded.removeAll(where: isReleased)
         self.noted.failed.removeAll(where: isReleased)
     }

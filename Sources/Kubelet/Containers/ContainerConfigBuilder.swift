@@ -27,15 +27,21 @@ struct ContainerConfigBuilder {
     /// True if the container's CPU limit is enforced.
     var enforcesCPULimits = true
 
-    func build() -> CRI.ContainerConfig {
-        let values = Dictionary(self.environment.map { ($0.name, $0.value) }) { _, last in last }
+    /// - Throws: `StartFailure` of stage `config` when the expanded command line is too large.
+    func build() throws(StartFailure) -> CRI.ContainerConfig {
+        let values = TextMap(self.environment.map { ($0.name, $0.value) })
         var config = CRI.ContainerConfig()
         config.metadata.name = self.container.name
         config.metadata.attempt = self.request.attempt
         config.image.image = self.request.imageReference
         config.image.userSpecifiedImage = self.container.image
-        config.command = self.container.command.map { VariableExpansion.expand($0) { values[$0] } }
-        config.args = self.container.args.map { VariableExpansion.expand($0) { values[$0] } }
+        var expansion = VariableExpansion(bytesMax: VariableExpansion.processBytesMax)
+        config.command = try self.container.command.map { word throws(StartFailure) in
+            try expansion.expand(word, in: "the command") { values[$0] }
+        }
+        config.args = try self.container.args.map { word throws(StartFailure) in
+            try expansion.expand(word, in: "the command with its args") { values[$0] }
+        }
         config.workingDir = self.container.workingDir
         // What the pod itself says, comes later and wins.
         config.envs = (self.devices.variables + self.environment).map { variable in

@@ -21,9 +21,10 @@ struct ContainerFiles {
         attempt: UInt32,
         environment: EnvironmentBuilder.Variables
     ) throws(StartFailure) -> [CRI.Mount] {
+        let values = Dictionary(environment.map { ($0.name, $0.value) }) { _, last in last }
         var mounts: [CRI.Mount] = []
         for (index, volumeMount) in self.container.volumeMounts.enumerated() {
-            mounts.append(try self.mount(volumeMount, index, environment: environment))
+            mounts.append(try self.mount(volumeMount, index, environment: values))
         }
         let own = Set(self.container.volumeMounts.map(\.mountPath))
         do throws(SyscallError) {
@@ -68,16 +69,14 @@ struct ContainerFiles {
     /// Anyone may write it: the container may run as any user.
     private func makeTerminationFile(attempt: UInt32) throws(SyscallError) -> String {
         let path = self.paths.terminationMessage(self.container.name, attempt: attempt)
-        try Files.makeDirectories(Files.parent(path))
-        try Files.write([], to: path)
-        try Files.setMode(path, 0o666)
+        try self.paths.openRoot().write([], to: path, mode: 0o666)
         return path
     }
 
     private func mount(
         _ volumeMount: CoreV1.VolumeMount,
         _ index: Int,
-        environment: EnvironmentBuilder.Variables
+        environment: [String: String]
     ) throws(StartFailure) -> CRI.Mount {
         var mount = CRI.Mount()
         if let image = self.images[CoreV1.PodSpec.imageName(ofVolume: volumeMount.name)] {
@@ -101,7 +100,7 @@ struct ContainerFiles {
     private func hostPath(
         of volumeMount: CoreV1.VolumeMount,
         _ index: Int,
-        environment: EnvironmentBuilder.Variables
+        environment: [String: String]
     ) throws(StartFailure) -> String {
         guard let hostPath = self.volumes[volumeMount.name] else {
             throw StartFailure(.config, "volume \"\(volumeMount.name)\" of the container is not mounted")
@@ -110,8 +109,9 @@ struct ContainerFiles {
         if volumeMount.subPathExpr.isEmpty {
             subPath = volumeMount.subPath
         } else {
-            let values = Dictionary(environment.map { ($0.name, $0.value) }) { _, last in last }
-            subPath = VariableExpansion.expand(volumeMount.subPathExpr) { values[$0] }
+            var expansion = VariableExpansion(bytesMax: VariableExpansion.pathBytesMax)
+            let place = "the subPathExpr of volume \"\(volumeMount.name)\""
+            subPath = try expansion.expand(volumeMount.subPathExpr, in: place) { environment[$0] }
             guard !subPath.contains("$(") else {
                 let text = "missing value for \"\(volumeMount.subPathExpr)\""
                 throw StartFailure(.config, "failed to expand subpath: \(text)")
@@ -135,7 +135,7 @@ struct ContainerFiles {
         }
         let target = self.paths.subPath(of: volume, container: self.container.name, index: index)
         do {
-            try SubPath(volume: hostPath, path: subPath).bind(at: target, self.system)
+            try SubPath(volume: hostPath, path: subPath).bind(at: target, in: self.paths.openRoot(), self.system)
             return target
         } catch {
             // How the host looks is none of the pod's business.

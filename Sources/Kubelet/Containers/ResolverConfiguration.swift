@@ -61,8 +61,13 @@ struct ResolverConfiguration: Hashable, Sendable {
     private mutating func add(_ wishes: CoreV1.PodDNSConfig) {
         self.servers = (self.servers + wishes.nameservers).uniqued()
         self.searches = (self.searches + wishes.searches).uniqued()
-        for option in wishes.options {
-            self.options.removeAll { $0 == option.name || $0.hasPrefix("\(option.name):") }
+        // The last option of a name wins, at the place where it stands.
+        var names: Set<String> = []
+        let wished = wishes.options.reversed().filter { names.insert($0.name).inserted }.reversed()
+        self.options.removeAll { option in
+            names.contains(String(decoding: option.utf8.prefix { $0 != UInt8(ascii: ":") }, as: UTF8.self))
+        }
+        for option in wished {
             self.options.append(option.value.map { $0.isEmpty ? option.name : "\(option.name):\($0)" } ?? option.name)
         }
     }

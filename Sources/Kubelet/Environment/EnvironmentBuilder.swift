@@ -8,31 +8,38 @@ struct EnvironmentBuilder {
     let references: ReferencedObjects
 
     /// The variables in order, later ones of a name in the place of earlier ones.
-    /// - Throws: `StartFailure` of stage `config` when something that is not optional is missing.
+    /// - Throws: `StartFailure` of stage `config` when something that is not optional is missing, or when the
+    ///   environment is too large.
     func build(_ container: CoreV1.Container) throws(StartFailure) -> Variables {
         let services = ServiceVariables.make(
             self.references.services,
             namespace: self.fields.pod.metadata.namespace,
             enableServiceLinks: self.fields.pod.spec.enableServiceLinks ?? true
         )
-        let fallback = Dictionary(services.map { ($0.name, $0.value) }) { first, _ in first }
-        var values: [String: String] = [:]
+        let fallback = TextMap(services.reversed().map { ($0.name, $0.value) })
+        var values: TextMap<String> = [:]
         var order: [String] = []
+        var expansion = VariableExpansion(bytesMax: VariableExpansion.processBytesMax)
         for source in container.envFrom {
             for (key, value) in try self.pairs(of: source) {
                 let name = source.prefix + key
-                if values.updateValue(value, forKey: name) == nil { order.append(name) }
+                try expansion.count(bytes: name.utf8.count + value.utf8.count, in: "the environment from envFrom")
+                if values[name] == nil { order.append(name) }
+                values[name] = value
             }
         }
         for variable in container.env {
+            let place = "the environment, at variable \(variable.name),"
             let value: String?
             if let source = variable.valueFrom {
                 value = try self.value(of: source, in: container)
+                try expansion.count(bytes: value?.utf8.count ?? 0, in: place)
             } else {
-                value = VariableExpansion.expand(variable.value) { values[$0] ?? fallback[$0] }
+                value = try expansion.expand(variable.value, in: place) { values[$0] ?? fallback[$0] }
             }
             guard let value else { continue }
-            if values.updateValue(value, forKey: variable.name) == nil { order.append(variable.name) }
+            if values[variable.name] == nil { order.append(variable.name) }
+            values[variable.name] = value
         }
         let own = order.map { (name: $0, value: values[$0] ?? "") }
         return services.filter { values[$0.name] == nil } + own

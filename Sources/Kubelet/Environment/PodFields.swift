@@ -37,12 +37,14 @@ struct PodFields: Sendable {
         return containers.first { $0.name == reference.containerName }.flatMap { self.resource(reference, in: $0) }
     }
 
-    /// The contents of the pod's downward API volume files, in order.
+    /// The contents of the pod's downward API volume files, in order, and only once for files of the same field.
     var volumeTexts: [String?] {
-        self.pod.spec.volumes.map(\.volumeSource).flatMap { source in
+        let items = self.pod.spec.volumes.map(\.volumeSource).flatMap { source in
             let projections = (source.projected?.sources ?? []).compactMap(\.downwardAPI)
-            return ((source.downwardAPI?.items ?? []) + projections.flatMap(\.items)).map(self.text(of:))
+            return (source.downwardAPI?.items ?? []) + projections.flatMap(\.items)
         }
+        var paths: Set<String> = []
+        return items.filter { $0.fieldRef.map { paths.insert($0.fieldPath).inserted } ?? true }.map(self.text(of:))
     }
 
     /// `metadata.labels['app']` → `app`.

@@ -179,7 +179,7 @@ struct PodContainers: Sendable {
         let request = StartRequest(
             name: name,
             sandboxID: sandbox.id,
-            attempt: known.map(\.attempt.next).max() ?? UInt32(clamping: restartCount),
+            attempt: known.map { $0.attempt.plus(1) }.max() ?? UInt32(clamping: restartCount),
             restartCount: restartCount,
             images: images,
             replacing: stale.map(\.id)
@@ -191,11 +191,11 @@ struct PodContainers: Sendable {
     /// The restart count of the next container of a name.
     private static func restartCount(of name: String, given facts: Facts) -> Int32 {
         if let latest = facts.observation.containers.first(where: { $0.name == name }) {
-            return latest.state == .created ? latest.restartCount : latest.restartCount.next
+            return latest.state == .created ? latest.restartCount : latest.restartCount.plus(1)
         }
         let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
         guard let old = statuses.first(where: { $0.name == name }) else { return 0 }
-        return old.containerID.isEmpty ? old.restartCount : old.restartCount.next
+        return old.containerID.isEmpty ? old.restartCount : old.restartCount.plus(1)
     }
 
     private mutating func isBackingOff(
@@ -366,9 +366,4 @@ struct PodContainers: Sendable {
         else { return nil }
         return (latest, track)
     }
-}
-
-extension FixedWidthInteger {
-    /// Counts on; anybody may write a status, so a count may be the last that there is.
-    var next: Self { self == .max ? self : self + 1 }
 }

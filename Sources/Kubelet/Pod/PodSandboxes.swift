@@ -44,7 +44,7 @@ struct PodSandboxes: Sendable {
         }
         guard hasVolumes, self.startRetryAt ?? now <= now else { return nil }
         self.start = .running
-        actions.append(.runSandbox(attempt: newest?.attempt.next ?? 0))
+        actions.append(.runSandbox(attempt: newest?.attempt.plus(1) ?? 0))
         return nil
     }
 

@@ -119,7 +119,10 @@ struct PodResize: Sendable {
     static func asStarted(_ pod: CoreV1.Pod) -> CoreV1.Pod {
         let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
         return Self.replaceResources(of: pod) { name in
-            statuses.first { $0.name == name && !$0.containerID.isEmpty }?.resources
+            let resources = statuses.first { $0.name == name && !$0.containerID.isEmpty }?.resources
+            // The API server validates the amounts in a spec, but not those in a status.
+            let amounts = [resources?.requests, resources?.limits].compactMap { $0 }.flatMap(\.values)
+            return amounts.contains { $0.amount.sign < 0 } ? nil : resources
         }
     }
 

@@ -67,7 +67,7 @@ struct ResourceManager: Sendable {
         func most(_ amount: (CoreV1.Container) -> Int64) -> Int64 {
             let passing = PodLifecycle.passing(pod.spec).map(amount).max() ?? 0
             let sidecars = pod.spec.initContainers.filter(PodLifecycle.isSidecar)
-            return max(passing, (sidecars + pod.spec.containers).map(amount).reduce(0, Self.sum))
+            return max(passing, (sidecars + pod.spec.containers).map(amount).reduce(Int64(0)) { $0.plus($1) })
         }
         let names = Set((pod.spec.initContainers + pod.spec.containers).flatMap { $0.resources.limits.keys })
         var whole = CoreV1.Container { $0.name = "" }
@@ -78,12 +78,6 @@ struct ResourceManager: Sendable {
         let count = Int(most { Int64(self.request(of: $0, in: pod)) })
         let ofCPUs = self.cpus?.hints(for: count, pod: pod, container: nil)
         return [ofCPUs].compactMap(\.self) + self.devices.hints(for: pod, whole, nodes: self.nodes)
-    }
-
-    /// Held at the end of the range: a pod may ask for any number.
-    private static func sum(_ left: Int64, _ right: Int64) -> Int64 {
-        let (sum, overflow) = left.addingReportingOverflow(right)
-        return overflow ? .max : sum
     }
 
     // MARK: Taking back

@@ -55,7 +55,7 @@ enum ContainerLogChoice {
                 throw OperationError("previous terminated container \(quoted) not found")
             }
             // One that waits to be restarted still has the number of the run that ended.
-            return status.state.waiting != nil ? status.restartCount : max(0, status.restartCount - 1)
+            return status.state.waiting != nil ? status.restartCount : max(1, status.restartCount) - 1
         }
         if status.state.running != nil || status.state.terminated != nil || status.lastState.terminated != nil {
             return status.restartCount

@@ -195,7 +195,7 @@ struct PodStatusBuilder {
         if let old {
             // One that has run and is gone counts as restarted, unless none comes after it.
             let comesAgain = !old.containerID.isEmpty && !self.isOver && !self.isLeaving
-            status.restartCount = comesAgain ? old.restartCount.next : old.restartCount
+            status.restartCount = comesAgain ? old.restartCount.plus(1) : old.restartCount
             status.lastState = old.state.terminated != nil ? old.state : old.lastState
             if old.state.running != nil {
                 status.lastState = Self.unknownEnd(when: "the pod was deleted.  The container used to be Running")

@@ -13,12 +13,24 @@ struct PayloadBuilder {
     }
 
     private static let defaultMode: Int32 = 0o644
+    private static let pageBytes = 4096
+    /// The limit for all such volumes of one pod. Their items may repeat one large value any number of times.
+    private static let podBytesMax = 128 << 20
 
     let fields: PodFields
     let references: ReferencedObjects
     /// By the path of the projection.
-    var tokens: [String: Token] = [:]
+    var tokens: TextMap<Token> = [:]
     var trustBundles: [CertificatesV1alpha1.ClusterTrustBundle] = []
+
+    /// Throws if files of this size are more than one pod may have.
+    static func check(sizeBytes: Int) throws(OperationError) {
+        guard sizeBytes > Self.podBytesMax else { return }
+        throw OperationError(
+            "the pod's configMap, secret, downwardAPI and projected volumes exceed \(Self.podBytesMax >> 20) MiB "
+                + "together; mount fewer items"
+        )
+    }
 
     /// Nil for a volume that is made of something else.
     func payload(of source: CoreV1.VolumeSource) throws(OperationError) -> VolumePayload? {
@@ -141,6 +153,8 @@ struct PayloadBuilder {
         guard VolumePayload.isSafe(path) else {
             throw OperationError("invalid path \"\(path)\": must be below the volume and not start with '..'")
         }
+        payload.sizeBytes += Self.pageBytes + bytes.count
+        try Self.check(sizeBytes: payload.sizeBytes)
         payload.files[path] = VolumePayload.File(bytes: bytes, mode: UInt32(bitPattern: mode) & 0o777)
     }
 }

@@ -18,6 +18,9 @@ package struct JSONPath: Hashable, Sendable {
         case word
     }
 
+    /// The most values that one step may look at or lead to. Unions and descents multiply their number.
+    private static let valuesMax = 100_000
+
     let steps: [Step]
 
     init(steps: [Step]) {
@@ -43,7 +46,8 @@ package struct JSONPath: Hashable, Sendable {
     func values(in value: JSONValue) -> [JSONValue]? {
         var values = [value]
         for step in self.steps {
-            guard let next = Self.follow(step, values) else { return nil }
+            let width = values.reduce(0) { $0 + ($1.array?.count ?? $1.object?.count ?? 1) }
+            guard width <= Self.valuesMax, let next = Self.follow(step, values) else { return nil }
             values = next
         }
         return values
@@ -53,7 +57,13 @@ package struct JSONPath: Hashable, Sendable {
         switch step {
         case .member(let name): return values.compactMap { $0[name] }
         case .all: return values.flatMap(Self.children)
-        case .descendants: return values.flatMap(Self.descendants)
+        case .descendants:
+            var all: [JSONValue] = []
+            for value in values {
+                all += Self.descendants(value)
+                guard all.count <= Self.valuesMax else { return nil }
+            }
+            return all
         case .slice(let slice): return slice.elements(of: values.filter { $0 != .null })
         case .filter(let left, let comparison, let right):
             return Self.filter(values) { element in
@@ -69,7 +79,7 @@ package struct JSONPath: Hashable, Sendable {
             var all: [JSONValue] = []
             for path in paths {
                 for value in values {
-                    guard let found = path.values(in: value) else { return nil }
+                    guard all.count <= Self.valuesMax, let found = path.values(in: value) else { return nil }
                     all += found
                 }
             }

@@ -1,4 +1,5 @@
 internal import CEL
+internal import Core
 
 /// Estimates what the expressions of a schema may cost for one object, and refuses what may cost too much.
 struct RuleCosts {

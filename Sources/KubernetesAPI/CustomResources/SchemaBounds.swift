@@ -1,4 +1,5 @@
 internal import CEL
+internal import Core
 
 /// Size bounds of custom resource values, from their schemas; without a declared bound, a value may fill a request
 /// (Kubernetes' `pkg/cel/common/schemas.go`, `pkg/cel/limits.go`).

@@ -2,6 +2,7 @@
 struct JSONPatcher {
     private(set) var document: JSONValue
     private var copiedBytes = 0
+    private var touchedValues = 0
 
     private enum Change {
         case add(JSONValue), replace(JSONValue), remove
@@ -54,23 +55,31 @@ struct JSONPatcher {
     }
 
     private func value(at pointer: JSONPointer) -> JSONValue? {
-        var value = self.document
-        for token in pointer.tokens {
-            switch value {
-            case .object(let object):
-                guard let next = object[token] else { return nil }
-                value = next
-            case .array(let array):
-                guard let index = Self.index(token, count: array.count) else { return nil }
-                value = array[index]
-            default: return nil
-            }
-        }
-        return value
+        pointer.tokens.reduce(Optional(self.document)) { value, token in value.flatMap { Self.child(token, of: $0) } }
     }
 
     private mutating func change(_ pointer: JSONPointer, _ change: Change) throws(StatusError) {
+        try self.chargeContainers(on: pointer)
         self.document = try Self.changed(self.document, at: pointer.tokens[...], by: change)
+    }
+
+    /// Counts the values in the lists and objects that lead to a change, since the change copies each of them.
+    private mutating func chargeContainers(on pointer: JSONPointer) throws(StatusError) {
+        var container: JSONValue? = self.document
+        for token in pointer.tokens {
+            guard let value = container else { break }
+            self.touchedValues += value.array?.count ?? value.object?.count ?? 0
+            container = Self.child(token, of: value)
+        }
+        guard self.touchedValues > Patch.touchedValuesMax else { return }
+        throw .requestEntityTooLarge(
+            "the JSON patch changes large lists or objects too many times; send fewer operations at once"
+        )
+    }
+
+    private static func child(_ token: String, of value: JSONValue) -> JSONValue? {
+        guard let array = value.array else { return value.object?[token] }
+        return Self.index(token, count: array.count).map { array[$0] }
     }
 
     private static func changed(

@@ -6,6 +6,10 @@ package enum Patch {
     package static let operationsMax = 10_000
     /// The most bytes that the `copy` operations of one JSON patch may add.
     package static let copiedBytesMax = 3 * 1024 * 1024
+    /// The limit on the sizes of the lists and objects that a JSON patch changes, summed over its operations.
+    static let touchedValuesMax = 60_000_000
+    /// The number of times that a strategic merge patch may name one element of a list.
+    static let repeatsMax = 32
 
     /// Applies a JSON merge patch (RFC 7386): members replace members, null removes.
     package static func merge(_ patch: JSONValue, into original: JSONValue) -> JSONValue {
@@ -56,5 +60,5 @@ package enum Patch {
 
 extension JSONObject {
     /// The members that a patch takes away.
-    var keysOfNull: Set<String> { Set(self.members.filter { $0.value == .null }.map(\.key)) }
+    var keysOfNull: TextSet { TextSet(self.members.filter { $0.value == .null }.map(\.key)) }
 }

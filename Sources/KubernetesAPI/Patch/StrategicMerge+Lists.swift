@@ -17,12 +17,23 @@ extension StrategicMerge {
         }
         var (changes, result) = try Self.carryOutDirectives(patch, original: original, mergeKey: mergeKey)
         var places = Self.places(of: result) { $0[mergeKey] }
+        var repeats: [Int: Int] = [:]
         for (index, change) in changes.enumerated() {
             guard let object = change.object, let key = object[mergeKey] else {
                 throw StatusError(.unknown, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
             }
             // A list that is new is taken as it is, also with a key that stands twice.
             let place = original.isEmpty ? nil : places[key]
+            // Each merge takes as long as the element is large, however little it changes.
+            if let place {
+                repeats[place, default: 0] += 1
+                guard repeats[place, default: 0] <= Patch.repeatsMax else {
+                    throw .badRequest(
+                        "the patch names the list element with \(mergeKey) \(key.text) more than \(Patch.repeatsMax) "
+                            + "times; combine these changes into one"
+                    )
+                }
+            }
             let held = place.flatMap { result[$0].object } ?? JSONObject()
             let merged = JSONValue.object(try Self.merge(object, into: held, member.context))
             changes[index] = merged

@@ -122,8 +122,9 @@ extension ObjectPreparation {
         }
 
         private static func resize(_ containers: inout [CoreV1.Container], as sent: [CoreV1.Container]) {
+            let sent = Dictionary(sent.map { ($0.name, $0) }) { first, _ in first }
             for index in containers.indices {
-                guard let wanted = sent.first(where: { $0.name == containers[index].name }) else { continue }
+                guard let wanted = sent[containers[index].name] else { continue }
                 containers[index].resources = wanted.resources
                 containers[index].resizePolicy = wanted.resizePolicy
             }

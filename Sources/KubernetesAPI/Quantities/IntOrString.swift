@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 extension IntStr.IntOrString {
@@ -30,13 +31,13 @@ extension IntStr.IntOrString {
     }
 
     /// The number itself, or the percentage of `total`; nil for texts that are neither.
+    ///
+    /// The result saturates at the range of `Int32`, like every count in the API, so it is safe to add and subtract.
     package func scaled(of total: Int, roundUp: Bool) -> Int? {
         guard self.isString else { return Int(self.intVal) }
         guard let percent = self.percent else { return nil }
-        let (product, overflow) = percent.multipliedReportingOverflow(by: total)
-        guard !overflow else { return nil }
-        let (quotient, remainder) = product.quotientAndRemainder(dividingBy: 100)
-        return quotient + (roundUp && remainder > 0 ? 1 : 0)
+        let (quotient, remainder) = percent.times(total).quotientAndRemainder(dividingBy: 100)
+        return Int(Int32(clamping: quotient + (roundUp && remainder > 0 ? 1 : 0)))
     }
 }
 

@@ -31,9 +31,6 @@ extension MetaV1.MicroTime {
 extension Instant {
     /// So long after the Unix epoch; held at the ends of the range.
     fileprivate init(seconds: Int64, nanoseconds: Int32) {
-        let (product, overflow) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
-        let (sum, sumOverflow) = product.addingReportingOverflow(Int64(nanoseconds))
-        let held: Int64 = seconds < 0 ? .min : .max
-        self.init(nanosecondsSinceEpoch: overflow || sumOverflow ? held : sum)
+        self.init(nanosecondsSinceEpoch: Int64(clamping: Int128(seconds) * 1_000_000_000 + Int128(nanoseconds)))
     }
 }

@@ -1,5 +1,8 @@
 /// The place of a field in an object, as error messages name it: `spec.containers[0].name`.
 package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
+    /// The number of levels that `enclosing` lists; built-in kinds have far fewer.
+    private static let enclosingMax = 32
+
     /// Empty: the object itself.
     private var text: String
 
@@ -31,8 +34,10 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
 
     /// The place and all that it is in, but for the object itself.
     var enclosing: [FieldPath] {
-        let ends = self.text.indices.filter { self.text[$0] == "." || self.text[$0] == "[" } + [self.text.endIndex]
-        return ends.map { FieldPath(String(self.text[..<$0])) }
+        let bytes = self.text.utf8
+        // A map key may hold any number of dots, and each end costs a copy of the text before it.
+        let ends = bytes.indices.lazy.filter { ".[".utf8.contains(bytes[$0]) }.prefix(Self.enclosingMax)
+        return Array(ends).map { FieldPath(String(decoding: bytes[..<$0], as: UTF8.self)) } + [self]
     }
 
     /// True for the root path: the object itself.

@@ -2,6 +2,9 @@ internal import Wire
 
 /// Failures that concern one object.
 extension StatusError {
+    /// The most field errors in one answer. A few bytes of a request can cause several errors.
+    private static let causesMax = 1000
+
     /// No object has the name.
     package static func notFound(_ resource: GroupResource, _ name: String) -> StatusError {
         StatusError(.notFound, "\(resource) \"\(name)\" not found", details: .of(resource, name))
@@ -48,7 +51,10 @@ extension StatusError {
     /// The object fails validation: every error becomes a cause.
     package static func invalid(_ kind: GroupKind, _ name: String, _ errors: [FieldError]) -> StatusError {
         var message = "\(kind) \"\(name)\" is invalid"
+        let untold = errors.count - Self.causesMax
+        let errors = Array(errors.prefix(Self.causesMax))
         if !errors.isEmpty { message += ": \(FieldError.aggregate(errors))" }
+        if untold > 0 { message += " (and \(untold) more)" }
         let details = MetaV1.StatusDetails {
             $0.name = name
             $0.group = kind.group

@@ -11,9 +11,8 @@ extension TableRows {
         ) { pod, now in
             let summary = PodSummary(pod)
             let gates = pod.spec.readinessGates.map(\.conditionType)
-            let passed = gates.filter { gate in
-                pod.status.conditions.contains { $0.type == gate && $0.status == "True" }
-            }
+            let met = Set(pod.status.conditions.filter { $0.status == "True" }.map(\.type))
+            let passed = gates.filter(met.contains)
             let cells: [JSONValue] = [
                 .string(pod.metadata.name),
                 .string("\(summary.readyContainers)/\(summary.totalContainers)"),

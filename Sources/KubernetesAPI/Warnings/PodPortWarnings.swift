@@ -7,23 +7,22 @@ enum PodPortWarnings {
 
     /// - Parameter lists: the ports of each container, with the place of the list.
     static func texts(_ lists: [(ports: [CoreV1.ContainerPort], path: FieldPath)]) -> [String] {
-        var warnings: [String] = []
+        var warnings = PairwiseWarnings()
         var seen: [Port: [(port: CoreV1.ContainerPort, path: FieldPath)]] = [:]
         for (ports, path) in lists {
             for (index, port) in ports.enumerated() {
                 let place = path.index(index)
                 if !port.hostIP.isEmpty, port.hostPort == 0 {
-                    warnings.append("\(place): hostIP set without hostPort: \(Self.goText(port))")
+                    warnings.texts.append("\(place): hostIP set without hostPort: \(Self.goText(port))")
                 }
                 let key = Port(number: port.containerPort, transport: port.protocol)
-                for other in seen[key] ?? [] {
-                    guard let relation = Self.relation(port, other.port) else { continue }
-                    warnings.append("\(place): \(relation) port definition with \(other.path)")
+                warnings.compare(with: seen[key] ?? []) { other in
+                    Self.relation(port, other.port).map { "\(place): \($0) port definition with \(other.path)" }
                 }
                 seen[key, default: []].append((port, place))
             }
         }
-        return warnings
+        return warnings.texts
     }
 
     /// The conflict between two definitions of a port; nil if there is none.

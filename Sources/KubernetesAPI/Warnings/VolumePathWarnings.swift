@@ -13,25 +13,30 @@ enum VolumePathWarnings {
     }
 
     static func texts(_ volumes: [CoreV1.Volume]) -> [String] {
-        volumes.flatMap { volume -> [String] in
+        var warnings = PairwiseWarnings()
+        for volume in volumes {
             let source = volume.volumeSource
             let name = GoSyntax.quoted(volume.name)
+            func check(_ files: [File], origin: String) {
+                Self.addOverlaps(of: files, volume: name, origin: origin, to: &warnings)
+            }
             if let map = source.configMap {
                 let origin = "ConfigMap \(GoSyntax.quoted(map.localObjectReference.name))"
-                return Self.overlaps(map.items.map { File(path: $0.path) }, volume: name, origin: origin)
+                check(map.items.map { File(path: $0.path) }, origin: origin)
+            } else if let secret = source.secret {
+                check(secret.items.map { File(path: $0.path) }, origin: "Secret \(GoSyntax.quoted(secret.secretName))")
+            } else if let fields = source.downwardAPI {
+                check(fields.items.map { File(path: $0.path) }, origin: "DownwardAPI")
+            } else if let projected = source.projected {
+                let empty = projected.sources.filter(\.underlying.isEmpty)
+                warnings.texts += repeatElement(
+                    "volume \(name) (Projected) has no sources provided",
+                    count: empty.count
+                )
+                check(projected.sources.flatMap(Self.files), origin: "Projected")
             }
-            if let secret = source.secret {
-                let origin = "Secret \(GoSyntax.quoted(secret.secretName))"
-                return Self.overlaps(secret.items.map { File(path: $0.path) }, volume: name, origin: origin)
-            }
-            if let fields = source.downwardAPI {
-                return Self.overlaps(fields.items.map { File(path: $0.path) }, volume: name, origin: "DownwardAPI")
-            }
-            guard let projected = source.projected else { return [] }
-            let empty = projected.sources.filter(\.underlying.isEmpty)
-            return empty.map { _ in "volume \(name) (Projected) has no sources provided" }
-                + Self.overlaps(projected.sources.flatMap(Self.files), volume: name, origin: "Projected")
         }
+        return warnings.texts
     }
 
     private static func files(_ source: CoreV1.VolumeProjection) -> [File] {
@@ -50,18 +55,22 @@ enum VolumePathWarnings {
         return [File(path: bundle.path, source: "ClusterTrustBundle \(name)")]
     }
 
-    private static func overlaps(_ files: [File], volume: String, origin: String) -> [String] {
-        var warnings: [String] = []
-        var seen: [File] = []
+    private static func addOverlaps(
+        of files: [File],
+        volume: String,
+        origin: String,
+        to warnings: inout PairwiseWarnings
+    ) {
+        var seen: [(file: File, folder: String)] = []
         for var file in files {
             while file.path.hasSuffix("/") { file.path.removeLast() }
             guard !file.path.isEmpty else { continue }
             let folder = file.path + "/"
-            for other in seen where folder.hasPrefix(other.path + "/") || (other.path + "/").hasPrefix(folder) {
-                warnings.append("volume \(volume) (\(origin)): overlapping paths: \(file.text) with \(other.text)")
+            warnings.compare(with: seen) { other in
+                guard folder.hasPrefix(other.folder) || other.folder.hasPrefix(folder) else { return nil }
+                return "volume \(volume) (\(origin)): overlapping paths: \(file.text) with \(other.file.text)"
             }
-            seen.append(file)
+            seen.append((file, folder))
         }
-        return warnings
     }
 }

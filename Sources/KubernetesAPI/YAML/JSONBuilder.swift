@@ -1,9 +1,10 @@
 /// Makes JSON of YAML, counting what aliases unfold to.
 struct JSONBuilder {
-    /// An anchor's value, and the values and further levels that each alias of it adds.
+    /// An anchor's value, and the values, text and further levels that each alias of it adds.
     private struct Anchored {
         var value: JSONValue
         var count: Int
+        var textBytes: Int
         var height: Int
     }
 
@@ -13,6 +14,8 @@ struct JSONBuilder {
     private let resolvesScalars: Bool
     private var anchors: [String: Anchored] = [:]
     private var values = 0
+    /// The bytes of all scalars so far, and of those among them that aliases added.
+    private var textBytes = (all: 0, aliased: 0)
     /// The greatest depth since the innermost open anchor began.
     private var deepest = 0
 
@@ -33,10 +36,15 @@ struct JSONBuilder {
 
     private mutating func value(_ node: YAMLNode, depth: Int) throws(YAMLError) -> JSONValue {
         guard let anchor = node.anchor else { return try self.content(of: node, depth: depth) }
-        let before = (values: self.values, deepest: self.deepest)
+        let before = (values: self.values, textBytes: self.textBytes.all, deepest: self.deepest)
         self.deepest = depth
         let value = try self.content(of: node, depth: depth)
-        self.anchors[anchor] = Anchored(value: value, count: self.values - before.values, height: self.deepest - depth)
+        self.anchors[anchor] = Anchored(
+            value: value,
+            count: self.values - before.values,
+            textBytes: self.textBytes.all - before.textBytes,
+            height: self.deepest - depth
+        )
         self.deepest = max(self.deepest, before.deepest)
         return value
     }
@@ -45,6 +53,7 @@ struct JSONBuilder {
         try self.count(values: 1, depth: depth)
         switch node.content {
         case .scalar(let text, let isPlain, let tag):
+            self.textBytes.all += text.utf8.count
             let value = try YAMLScalar.value(text, isPlain: isPlain, tag: tag)
             return self.resolvesScalars || value == .null ? value : .string(text)
         case .sequence(let nodes):
@@ -56,6 +65,8 @@ struct JSONBuilder {
             guard let anchored = self.anchors[name] else {
                 throw YAMLError(code: .syntax, message: "yaml: line \(node.line): found undefined alias")
             }
+            self.textBytes.all += anchored.textBytes
+            self.textBytes.aliased += anchored.textBytes
             try self.count(values: anchored.count - 1, depth: depth + anchored.height)
             return anchored.value
         }
@@ -64,7 +75,7 @@ struct JSONBuilder {
     private mutating func count(values: Int, depth: Int) throws(YAMLError) {
         self.values += values
         self.deepest = max(self.deepest, depth)
-        guard self.values <= YAMLReader.valuesMax else {
+        guard self.values <= YAMLReader.valuesMax, self.textBytes.aliased <= YAMLReader.aliasedBytesMax else {
             throw YAMLError(code: .excessiveAliasing, message: "yaml: document contains excessive aliasing")
         }
         guard depth <= JSONParser.depthMax else { throw .tooDeep }

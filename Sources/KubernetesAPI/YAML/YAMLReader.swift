@@ -2,6 +2,8 @@
 package enum YAMLReader {
     /// The values that one text may unfold to, aliases followed: far above any manifest, far below what hurts.
     package static let valuesMax = 1_000_000
+    /// The most text that aliases may add to their input.
+    static let aliasedBytesMax = 16 << 20
     /// The duplicate keys that `valueWithDuplicates` reports before it refuses the text.
     private static let duplicatesMax = 100
 

@@ -68,7 +68,7 @@ package struct LeaderElection: Sendable {
         }
         var renewed = lease
         let isOwn = holder == self.identity
-        let transitions = (lease.spec.leaseTransitions ?? 0) + (isOwn ? 0 : 1)
+        let transitions = (lease.spec.leaseTransitions ?? 0).plus(isOwn ? 0 : 1)
         let acquired = isOwn ? lease.spec.acquireTime?.instant ?? wall : wall
         renewed.spec = self.claim(transitions: transitions, acquired: acquired, wall: wall)
         return .write(renewed)

@@ -38,7 +38,8 @@ struct UserResolver {
         if context.supplementalGroupsPolicy != .strict { additional += self.groups(ofMember: account.name) }
         // Without it there, a process could leave its own group, and with that whatever the group is denied.
         if !additional.contains(group) { additional.insert(group, at: 0) }
-        let unique = additional.enumerated().filter { !additional[..<$0.offset].contains($0.element) }.map(\.element)
+        var seen: Set<UInt32> = []
+        let unique = additional.filter { seen.insert($0).inserted }
         return ProcessUser(user: account.user, group: group, additionalGroups: unique)
     }
 

@@ -45,7 +45,8 @@ struct ResourceAmounts: Hashable, Sendable {
     init(_ list: [String: Resource.Quantity]) {
         for (name, quantity) in list {
             let exact = name == "cpu" ? quantity.amount.milliValue : quantity.amount.value
-            let amount = max(-Self.amountMax, min(exact, Self.amountMax))
+            // The amounts in a status are not validated, and may be negative.
+            let amount = max(0, min(exact, Self.amountMax))
             switch name {
             case "cpu": self.standard.milliCPU = amount
             case "memory": self.standard.memoryBytes = amount

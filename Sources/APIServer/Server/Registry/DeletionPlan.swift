@@ -63,7 +63,7 @@ enum DeletionPlan {
             meta.deletionTimestamp = MetaV1.Time(now + .seconds(grace))
             meta.deletionGracePeriodSeconds = grace
             // A deletion is a change of what is wanted; kinds without generations stay without.
-            if meta.generation > 0 { meta.generation += 1 }
+            if meta.generation > 0 { meta.generation = meta.generation.plus(1) }
         }
     }
 

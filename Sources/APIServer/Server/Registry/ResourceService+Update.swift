@@ -125,7 +125,7 @@ extension ResourceService {
         if call.subresource != "status",
             ObjectRules.bumpsGeneration(attributes.object, from: old, call.codec.definition)
         {
-            attributes.object.objectMeta.generation = old.objectMeta.generation + 1
+            attributes.object.objectMeta.generation = old.objectMeta.generation.plus(1)
         }
         try ObjectRules.validateUpdate(attributes.object, from: old, call, features: self.features)
         attributes.warnOfObject()

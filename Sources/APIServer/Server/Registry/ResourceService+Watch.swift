@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
@@ -65,7 +66,7 @@ extension ResourceService {
             resourceVersion: query["resourceVersion"],
             allowsBookmarks: query.flag("allowWatchBookmarks"),
             sendsInitialEvents: query.optionalFlag("sendInitialEvents"),
-            timeout: .seconds(seconds)
+            timeout: .wished(seconds: seconds)
         )
     }
 }

@@ -1,8 +1,14 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
 /// RBAC rule matching, and checks that rules cover other rules.
 enum RuleMatching {
+    /// The size that a rule is taken to have besides its strings.
+    private static let ruleBytes = 64
+    private static let askedBytesMax = 16 << 20
+    private static let comparedBytesMax = 16 << 30
+
     /// True if the RBAC rule allows the request.
     static func allows(_ rule: RBACV1.PolicyRule, _ request: AuthorizationRequest) -> Bool {
         guard rule.verbs.contains(where: { $0 == "*" || $0 == request.verb }) else { return false }
@@ -10,6 +16,27 @@ enum RuleMatching {
         guard rule.apiGroups.contains(where: { $0 == "*" || $0 == request.group }) else { return false }
         guard Self.names(rule.resources, resource: request.fullResource) else { return false }
         return rule.resourceNames.isEmpty || rule.resourceNames.contains(request.name)
+    }
+
+    /// True if `uncovered(_:by:)` needs little enough time and memory for these rules.
+    ///
+    /// A rule stands for every combination of its groups, resources, verbs and names, and each combination is compared
+    /// with all that is owned. The limits admit roughly 150,000 combinations.
+    static func canCompare(_ asked: [RBACV1.PolicyRule], with owned: [RBACV1.PolicyRule]) -> Bool {
+        func bytes(ofCombinations lists: [[String]]) -> Int {
+            let longest = lists.reduce(Self.ruleBytes) { $0 + ($1.map(\.utf8.count).max() ?? 0) }
+            return lists.reduce(longest) { $0.times($1.count) }
+        }
+        let askedBytes = asked.reduce(0) { (sum: Int, rule) in
+            let names = rule.resourceNames.isEmpty ? [""] : rule.resourceNames
+            return sum.plus(bytes(ofCombinations: [rule.apiGroups, rule.resources, rule.verbs, names]))
+                .plus(bytes(ofCombinations: [rule.nonResourceURLs, rule.verbs]))
+        }
+        let ownedEntries = owned.flatMap {
+            [$0.apiGroups, $0.resources, $0.verbs, $0.resourceNames, $0.nonResourceURLs]
+        }
+        .reduce(0) { $0 + $1.count }
+        return askedBytes <= Self.askedBytesMax && askedBytes.times(ownedEntries) <= Self.comparedBytesMax
     }
 
     /// Rules of one group, resource, name and verb each, or of one path and verb each, that `owned` does not cover.
@@ -20,18 +47,17 @@ enum RuleMatching {
     /// As error messages show rules: those of one resource together, sorted.
     static func describe(_ rules: [RBACV1.PolicyRule]) -> [String] {
         var merged: [RBACV1.PolicyRule] = []
+        var places: [[[String]]: Int] = [:]
         for rule in rules {
-            let place = merged.firstIndex { other in
-                rule.nonResourceURLs.isEmpty && other.apiGroups == rule.apiGroups && other.resources == rule.resources
-                    && other.resourceNames == rule.resourceNames && other.nonResourceURLs.isEmpty
-            }
-            if let place {
+            let target = [rule.apiGroups, rule.resources, rule.resourceNames]
+            if rule.nonResourceURLs.isEmpty, let place = places[target] {
                 merged[place].verbs += rule.verbs
             } else {
+                if rule.nonResourceURLs.isEmpty { places[target] = merged.count }
                 merged.append(rule)
             }
         }
-        return Set(merged.map(Self.text)).sorted()
+        return TextSet(merged.map(Self.text)).sorted()
     }
 
     private static func text(_ rule: RBACV1.PolicyRule) -> String {
