@@ -4,48 +4,71 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
-/* dup2 onto itself would keep close-on-exec; posix_spawn clears the flag in that case (POSIX.1-2024), as needed here.
- * A descriptor below 3 that is wanted elsewhere would be overwritten by an earlier dup2, so callers pass none. */
-static int add_standard(posix_spawn_file_actions_t *actions, int number, int descriptor) {
-    if (descriptor >= 0) return posix_spawn_file_actions_adddup2(actions, descriptor, number);
-    return posix_spawn_file_actions_addopen(actions, number, "/dev/null", number == 0 ? O_RDONLY : O_WRONLY, 0);
+/* The soft descriptor limit that this process was started with. Servers raise their own, and their children, which
+ * include every container, must not inherit that. */
+static rlim_t original_descriptor_limit = RLIM_INFINITY;
+
+__attribute__((constructor)) static void remember_descriptor_limit(void) {
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_NOFILE, &limit) == 0) original_descriptor_limit = limit.rlim_cur;
 }
 
-int martlet_spawn(const struct martlet_spawn *request) {
-    posix_spawn_file_actions_t actions;
-    posix_spawnattr_t attributes;
-    int error = posix_spawn_file_actions_init(&actions);
-    if (error != 0) return -error;
-    error = posix_spawnattr_init(&attributes);
-    if (error != 0) {
-        posix_spawn_file_actions_destroy(&actions);
-        return -error;
-    }
-    sigset_t none, all;
+static int restore_descriptor_limit(void) {
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return -1;
+    if (limit.rlim_cur <= original_descriptor_limit) return 0;
+    limit.rlim_cur = original_descriptor_limit;
+    return setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+/* Must be called for 0, 1 and 2 in this order, since open takes the lowest free number. A descriptor below 3 could be
+ * overwritten by an earlier call, so callers pass none. */
+static int set_standard(int number, int descriptor) {
+    if (descriptor >= 0) return dup2(descriptor, number);
+    close(number);
+    return open("/dev/null", number == 0 ? O_RDONLY : O_WRONLY);
+}
+
+/* Runs in the child of vfork, with all signals blocked, and returns only on failure, with errno set. */
+static void execute(const struct martlet_spawn *request) {
+    struct sigaction action = {.sa_handler = SIG_DFL};
+    for (int number = 1; number < NSIG; number++) sigaction(number, &action, NULL);
+    if (request->new_session && setsid() < 0) return;
+    for (int i = 0; i < 3; i++)
+        if (set_standard(i, request->standard[i]) < 0) return;
+    closefrom(3);
+    if (request->directory != NULL && chdir(request->directory) != 0) return;
+    if (restore_descriptor_limit() != 0) return;
+    sigset_t none;
     sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, NULL);
+    execve(request->path, request->arguments, request->environment);
+}
+
+/* posix_spawn would do all of this, except that it cannot set a resource limit. */
+int martlet_spawn(const struct martlet_spawn *request) {
+    sigset_t all, previous;
     sigfillset(&all);
-    short flags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
-    if (request->new_session) flags |= POSIX_SPAWN_SETSID;
-    posix_spawnattr_setflags(&attributes, flags);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setsigdefault(&attributes, &all);
-    for (int i = 0; i < 3 && error == 0; i++) error = add_standard(&actions, i, request->standard[i]);
-    if (error == 0) error = posix_spawn_file_actions_addclosefrom_np(&actions, 3);
-    if (error == 0 && request->directory != NULL)
-        error = posix_spawn_file_actions_addchdir_np(&actions, request->directory);
-    pid_t pid = 0;
-    if (error == 0)
-        error = posix_spawn(&pid, request->path, &actions, &attributes, request->arguments, request->environment);
-    posix_spawn_file_actions_destroy(&actions);
-    posix_spawnattr_destroy(&attributes);
+    pthread_sigmask(SIG_SETMASK, &all, &previous);
+    /* The child shares this memory, and this thread waits until the child has executed the program or ended. */
+    volatile int error = 0;
+    pid_t pid = vfork();
+    if (pid == 0) {
+        execute(request);
+        error = errno;
+        _exit(127);
+    }
+    if (pid < 0) error = errno;
+    if (pid > 0 && error != 0) waitpid(pid, NULL, 0);
+    pthread_sigmask(SIG_SETMASK, &previous, NULL);
     return error == 0 ? (int)pid : -error;
 }
 

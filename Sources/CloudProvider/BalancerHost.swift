@@ -137,7 +137,7 @@ struct BalancerHost: Sendable {
     private func listen(at frontend: BalancerTable.Frontend, in group: inout DiscardingTaskGroup) -> Listener {
         let (news, tell) = AsyncStream.makeStream(of: String?.self)
         let (stopped, stop) = AsyncStream.makeStream(of: Void.self)
-        let relay = TCPRelay { [table] client in table.targets(of: frontend, for: client) }
+        let relay = TCPRelay(logger: self.logger) { [table] client in table.targets(of: frontend, for: client) }
         group.addTask {
             await withTaskGroup(of: Void.self) { race in
                 race.addTask { for await _ in stopped {} }

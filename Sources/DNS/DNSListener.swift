@@ -1,7 +1,9 @@
 internal import Core
 internal import Linux
+internal import Logging
 internal import NIOCore
 internal import NIOPosix
+internal import Transport
 
 /// Takes queries over UDP and TCP at one port of some addresses, until cancelled.
 struct DNSListener: Sendable {
@@ -12,15 +14,9 @@ struct DNSListener: Sendable {
     let port: Int
     let permission: QueryPermission
     let responder: QueryResponder
-    /// The TCP connections; one beyond the limit is closed at once.
-    private let connections = ClientQuota(countMax: 600)
-
-    init(addresses: [IPAddress], port: Int, permission: QueryPermission, responder: QueryResponder) {
-        self.addresses = addresses
-        self.port = port
-        self.permission = permission
-        self.responder = responder
-    }
+    let logger: Logger
+    /// The limit on TCP connections. DNS has no authentication, so they all stay anonymous.
+    var gate = ConnectionGate.shared
 
     /// Binds all sockets, tells `didBind` the port, and serves.
     func run(didBind: @Sendable (Int) -> Void = { _ in }) async throws {
@@ -33,7 +29,7 @@ struct DNSListener: Sendable {
         let datagrams = DatagramLoop(sockets: sockets, permission: self.permission, responder: self.responder)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for address in self.addresses {
-                let streams = try await Self.listen(at: address, port: Int(port))
+                let streams = try await self.listen(at: address, port: Int(port))
                 group.addPart("TCP listener") { try await self.serve(streams) }
             }
             group.addPart("UDP listener") { try await datagrams.run() }
@@ -42,12 +38,13 @@ struct DNSListener: Sendable {
         }
     }
 
-    private static func listen(
+    private func listen(
         at address: IPAddress,
         port: Int
     ) async throws -> NIOAsyncChannel<NIOAsyncChannel<ByteBuffer, ByteBuffer>, Never> {
         var bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+            .pacingAccepts(logger: self.logger)
         if !address.isIPv4 {
             bootstrap = bootstrap.serverChannelOption(
                 ChannelOptions.Types.SocketOption(level: .ipv6, name: .ipv6_v6only),
@@ -56,6 +53,7 @@ struct DNSListener: Sendable {
         }
         return try await bootstrap.bind(to: SocketAddress(ipAddress: address.description, port: port)) { channel in
             channel.eventLoop.makeCompletedFuture {
+                self.gate.admit(channel, logger: self.logger)
                 try channel.pipeline.syncOperations.addHandlers(
                     IdleStateHandler(allTimeout: Self.idleTime),
                     IdleCloser()
@@ -81,8 +79,7 @@ struct DNSListener: Sendable {
             // Not captured: Swift 6.3 may unbalance the stack of an async closure that is handed a `UInt128`.
             let client = connection.channel.remoteAddress.flatMap(UInt128.init(mapping:))
             // Strangers' connections are closed at once: held open, they would use up what there is.
-            guard let client, self.permission.includes(client), self.connections.admit(client) else { return }
-            defer { self.connections.release(client) }
+            guard let client, self.permission.includes(client) else { return }
             var (frames, exchange) = (StreamFrames(), DNSExchange(overTCP: true, client: client))
             for try await chunk in inbound {
                 frames.append(chunk)

@@ -56,7 +56,7 @@ package struct Child {
             }
         }
         withExtendedLifetime((strings, self.standard)) {}
-        return try checked(result, call: "posix_spawn", object: self.path)
+        return try checked(result, call: "spawn", object: self.path)
     }
 
     /// Waits for a child of this process: its exit code, or 128 + the number of the signal that ended it.

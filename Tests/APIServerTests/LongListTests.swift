@@ -1,3 +1,4 @@
+import Core
 import KubernetesAPI
 import NIOCore
 import Store
@@ -74,6 +75,42 @@ struct LongListTests {
             #expect(packed.headers.first("content-encoding") == "gzip")
             #expect(try packed.unpacked() == long.bytes)
         }
+    }
+
+    /// The reference is the conversion of the whole JSON list, which is how a single object becomes YAML, too.
+    @Test(arguments: ["", ";as=Table;g=meta.k8s.io;v=v1", ";as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"])
+    func yamlIsStreamedAndSaysTheSameAsJSON(_ form: String) async throws {
+        try await Self.withObjects(of: 4_500) { server in
+            let awkward = #"{"metadata":{"name":"a","annotations":{"k":"x\nitems: []\nrows: []\n\n","l":"- "}}}"#
+            let created = try await server.send("POST", Self.path, awkward, headers: Self.json)
+            try #require(created.status == 201)
+            let exact = "?resourceVersionMatch=Exact&resourceVersion=\(try await server.store.currentRevision())"
+            for (query, isStreamed) in [("", true), ("&limit=2", false), ("&labelSelector=none", false)] {
+                let path = Self.path + exact + query
+                let json = try await server.send("GET", path, headers: ["accept": "application/json" + form])
+                let yaml = try await server.send("GET", path, headers: ["accept": "application/yaml" + form])
+                #expect((yaml.headers.first("content-length") == nil) == isStreamed, "\(query)")
+                // The age in a table goes on between the two requests.
+                let (age, expected) = (/- \d+s\n/, YAMLWriter.text(json.json))
+                let isEqual = yaml.text.replacing(age, with: "") == expected.replacing(age, with: "")
+                #expect(isEqual, "\(query)")
+            }
+        }
+    }
+
+    @Test func encodingEndsWhenItsRequestIsCancelled() async throws {
+        let name = GroupVersionResource(group: "", version: "v1", resource: "configmaps")
+        let definition = try #require(ResourceRegistry.builtIn.resource(name))
+        let yaml = Representation(encoding: .yaml)
+        let writer = ListWriter(definition: definition, representation: yaml, now: SystemWallClock().now())
+        let objects = Array(repeating: CoreV1.ConfigMap { $0.metadata.name = "a" }.underlying, count: 100_000)
+        let request = Task {
+            try await writer.items(objects) {
+                withUnsafeCurrentTask { $0?.cancel() }
+                return writer.item($0)
+            }.count
+        }
+        await #expect(throws: CancellationError.self) { try await request.value }
     }
 
     /// Opens a list and leaves most of it unread while `change` runs.

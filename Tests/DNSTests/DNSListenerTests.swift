@@ -2,9 +2,12 @@ import Core
 import DNSMessages
 import Glibc
 import Linux
+import Logging
 import NIOCore
 import Synchronization
 import Testing
+import Transport
+import TransportTestSupport
 
 @testable import DNS
 
@@ -31,7 +34,12 @@ struct DNSListenerTests {
         return await Self.forwarder().ask(question, by: .init(servers: [server], forcesTCP: overTCP))?.message
     }
 
-    @Test(arguments: ["127.0.0.1"] + (hasIPv6 ? ["::1"] : []), [false, true])
+    @Test(.enabled(if: hasIPv6, "needs IPv6"), arguments: [false, true])
+    func answersOverIPv6(overTCP: Bool) async throws {
+        try await self.answersItsOwnNamesAndAsksForOthers(address: "::1", overTCP: overTCP)
+    }
+
+    @Test(arguments: ["127.0.0.1"], [false, true])
     func answersItsOwnNamesAndAsksForOthers(address: String, overTCP: Bool) async throws {
         let many = (1...100).map { "192.0.2.\($0) many.test" }.joined(separator: "\n")
         let far = try Self.responder(ServiceProbe(), corefile: ". {\n hosts {\n 192.0.2.9 far.test\n \(many)\n }\n}")
@@ -122,7 +130,7 @@ struct DNSListenerTests {
     }
 
     /// The kernel sends nothing to port 0; a firewall or a broadcast address as sender makes it refuse as well.
-    @Test(.enabled(if: getuid() == 0, "a datagram from port 0 takes a raw socket"))
+    @Test(.enabled(if: getuid() == 0, "needs root for a raw socket"))
     func anAnswerThatCannotBeSentEndsNothing() async throws {
         try await Self.serving(Self.responder(ServiceProbe())) { server throws in
             try Self.sendFromPortZero(ServiceProbe.query("web~").bytes(), to: UInt16(server.port))
@@ -143,6 +151,14 @@ struct DNSListenerTests {
         }
     }
 
+    @Test func idleConnectionsDoNotLockOutTheirOwnAddress() async throws {
+        try await Self.serving(Self.responder(ServiceProbe()), gate: ConnectionGate { 64 }) { server throws in
+            let idle = try await IdleConnections(200, to: .tcp(host: server.address, port: server.port))
+            defer { idle.close() }
+            #expect(try await Self.ask("web~", at: server, overTCP: true)?.summary == "NXDOMAIN")
+        }
+    }
+
     private static func sendFromPortZero(_ payload: [UInt8], to port: UInt16) throws {
         let number = socket(AF_INET, Int32(SOCK_RAW.rawValue), Int32(IPPROTO_UDP))
         try #require(number >= 0)
@@ -160,10 +176,18 @@ struct DNSListenerTests {
         _ responder: QueryResponder,
         at address: String = "127.0.0.1",
         permission: QueryPermission = QueryPermission(QueryPermission.loopback),
+        gate: ConnectionGate = .shared,
         _ body: (UpstreamServer) async throws -> Void
     ) async throws {
         let addresses = [try #require(IPAddress(address))]
-        let listener = DNSListener(addresses: addresses, port: 0, permission: permission, responder: responder)
+        let listener = DNSListener(
+            addresses: addresses,
+            port: 0,
+            permission: permission,
+            responder: responder,
+            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+            gate: gate
+        )
         let (ports, port) = AsyncStream.makeStream(of: Int.self)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {

@@ -86,7 +86,7 @@ import Testing
     }
 
     @Test func aProgramThatIsNotThereIsAnErrorOfTheStart() {
-        #expect(throws: SyscallError(call: "posix_spawn", object: "/nowhere", errno: ErrorNumber.noEntry)) {
+        #expect(throws: SyscallError(call: "spawn", object: "/nowhere", errno: ErrorNumber.noEntry)) {
             try Child(path: "/nowhere", arguments: []).start()
         }
     }

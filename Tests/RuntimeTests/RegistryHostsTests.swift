@@ -1,3 +1,4 @@
+import Core
 import Linux
 import TestSupport
 import Testing

@@ -1,3 +1,4 @@
+import Core
 import Testing
 
 @testable import Runtime
@@ -17,21 +18,19 @@ import Testing
     }
 
     @Test func registriesAreCalledSecurelyUnlessLocal() {
-        let hub = RegistryURL(registry: "docker.io", path: "/v2/")
+        let hub = HTTPURL(registry: "docker.io", path: "/v2/")
         #expect(hub?.origin == "https://registry-1.docker.io:443")
-        #expect(RegistryURL(registry: "localhost:5000", path: "/v2/")?.origin == "http://localhost:5000")
-        #expect(RegistryURL(registry: "127.0.0.1", path: "/v2/")?.origin == "http://127.0.0.1:80")
-        #expect(RegistryURL(registry: "registry.example:8443", path: "/v2/")?.origin == "https://registry.example:8443")
+        #expect(HTTPURL(registry: "localhost:5000", path: "/v2/")?.origin == "http://localhost:5000")
+        #expect(HTTPURL(registry: "127.0.0.1", path: "/v2/")?.origin == "http://127.0.0.1:80")
+        #expect(HTTPURL(registry: "registry.example:8443", path: "/v2/")?.origin == "https://registry.example:8443")
     }
 
-    @Test func locationsAreResolved() {
-        let url = RegistryURL("https://a.example/v2/x")
-        #expect(url?.resolve("/blob?y=1")?.path == "/blob?y=1")
-        #expect(url?.resolve("https://cdn.example/z#f")?.origin == "https://cdn.example:443")
-        #expect(url?.resolve("https://cdn.example/z#f")?.path == "/z")
-        #expect(url?.resolve("ftp://x/") == nil)
-        #expect(RegistryURL("https://user@[::1]:99/x")?.host == "::1")
-        #expect(RegistryURL("https://") == nil)
-        #expect(RegistryURL("https://a:0/") == nil)
+    @Test(arguments: [
+        ("127.images.test:5000", true), ("127.0.0.1.example", true), ("localhost.example", true), ("127.1", true),
+        ("127.8.9.10:5000", false), ("[::1]:5000", false), ("[0:0:0:0:0:0:0:1]", false),
+        ("localhost@registry.example", nil), ("127.0.0.1#.example", nil), ("127.0.0.1/.example", nil),
+    ])
+    func onlyLoopbackHostsAreCalledWithoutTLS(_ registry: String, _ isSecure: Bool?) {
+        #expect(HTTPURL(registry: registry, path: "/v2/")?.isSecure == isSecure)
     }
 }

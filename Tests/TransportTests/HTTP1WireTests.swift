@@ -262,20 +262,4 @@ import TransportTestSupport
             }
         }
     }
-
-    @Test func tooManyConnectionsAreTurnedAway() async throws {
-        var limits = HTTPLimits()
-        limits.connectionsMax = 1
-        try await TestServer.run(limits: limits, answer: Self.echo) { (endpoint) async throws in
-            try await RawConnection.open(endpoint) { (first: inout RawConnection) async throws in
-                try await first.send("GET / HTTP/1.1\r\nhost: x\r\n\r\n")
-                #expect(try await first.read(until: "GET / ") != nil)
-                try await RawConnection.open(endpoint) { (second: inout RawConnection) async throws in
-                    #expect(try await second.readToEnd() == "")
-                }
-                try await first.send("GET / HTTP/1.1\r\nhost: x\r\n\r\n")
-                #expect(try await first.read(until: "GET / ") != nil)
-            }
-        }
-    }
 }

@@ -11,7 +11,7 @@ struct TCPRelayTests {
         } _: { endpoint in
             guard case .tcp(let host, let port) = endpoint else { throw CancellationError() }
             let (dead, alive) = (TCPRelay.Target(host: host, port: 1), TCPRelay.Target(host: host, port: port))
-            let relay = TCPRelay { _ in [dead, alive] }
+            let relay = TCPRelay(logger: TestServer.logger) { _ in [dead, alive] }
             let (ports, bound) = AsyncStream.makeStream(of: Int.self)
             async let _: Void = relay.run(host: host, port: 0) { bound.yield($0) }
             let client = try TestServer.client(.tcp(host: host, port: try #require(await ports.first { _ in true })))

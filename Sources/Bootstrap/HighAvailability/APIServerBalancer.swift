@@ -58,7 +58,7 @@ final class APIServerBalancer: Sendable {
 
     /// Relays and checks until cancelled.
     func run(didBind: @escaping @Sendable () -> Void) async throws {
-        let relay = TCPRelay { _ in self.servers.withLock { $0 } }
+        let relay = TCPRelay(logger: self.logger) { _ in self.servers.withLock { $0 } }
         self.relay.withLock { $0 = relay }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("relay") {

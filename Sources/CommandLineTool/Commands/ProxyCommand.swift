@@ -56,6 +56,7 @@ struct ProxyCommand: SessionCommand {
             self.unixSocket.isEmpty ? .tcp(host: self.address, port: self.port) : .unix(path: self.unixSocket)
         var logger = Logger(label: "mctl")
         logger.logLevel = .critical
+        DescriptorLimit.raise()
         let server = try HTTPServer(addresses: [endpoint], logger: logger, handler: handler)
         do {
             try await server.bind()

@@ -66,6 +66,7 @@ final class ProxyHandler: HTTPHandler {
         {
             return try await FileServer.refuse(403, text: "Forbidden", to: response)
         }
+        request.connection?.didAuthenticate()
         var request = request
         if let token = self.configuration.token, request.head.headers.first("authorization") == nil {
             request.head.headers.append("authorization", "Bearer \(token)")

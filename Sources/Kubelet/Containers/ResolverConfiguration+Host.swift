@@ -1,3 +1,4 @@
+internal import Core
 internal import Linux
 
 extension ResolverConfiguration {
@@ -6,7 +7,7 @@ extension ResolverConfiguration {
     /// - Parameter uplink: where systemd-resolved names the servers that it asks itself.
     init(ofHostAt path: String, uplink: String = "/run/systemd/resolve/resolv.conf") {
         self.init(parsing: Files.line(path) ?? "")
-        guard !self.servers.isEmpty, self.servers.allSatisfy({ $0.hasPrefix("127.") }),
+        guard !self.servers.isEmpty, self.servers.allSatisfy({ IPAddress($0)?.specialRange == .loopback }),
             let text = Files.line(uplink)
         else { return }
         self = ResolverConfiguration(parsing: text)

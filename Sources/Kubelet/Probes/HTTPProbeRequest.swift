@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Transport
 
@@ -37,23 +38,14 @@ struct HTTPProbeRequest: Sendable {
 
     /// The request that an answer's `Location` asks for; nil when it leads to another host.
     func redirected(to location: String) -> HTTPProbeRequest? {
+        let own = HTTPURL(isSecure: self.isSecure, host: self.host, port: self.port, path: self.head.path)
+        guard let url = own.resolve(location), url.host == self.host else { return nil }
         var next = self
-        guard let scheme = location.firstRange(of: "://") else {
-            let directory = self.head.path.prefix { $0 != "?" }.split(separator: "/", omittingEmptySubsequences: false)
-            let above = directory.dropLast().joined(separator: "/")
-            next.head.path = location.hasPrefix("/") ? location : "\(above)/\(location)"
-            return next
-        }
-        next.isSecure = location[..<scheme.lowerBound] == "https"
-        let rest = location[scheme.upperBound...]
-        let authority = rest.prefix { $0 != "/" && $0 != "?" }
-        let path = rest[authority.endIndex...]
-        next.head.path = path.hasPrefix("/") ? String(path) : "/\(path)"
-        // A port is what follows the last colon, unless that is part of an address in brackets.
-        let colon = authority.lastIndex(of: ":").flatMap { authority[$0...].contains("]") ? nil : $0 }
-        let host = authority[..<(colon ?? authority.endIndex)].filter { $0 != "[" && $0 != "]" }
-        next.port = colon.flatMap { Int(authority[authority.index(after: $0)...]) } ?? (next.isSecure ? 443 : 80)
-        next.head.authority = String(authority)
-        return host == self.host && (1...65_535).contains(next.port) ? next : nil
+        next.isSecure = url.isSecure
+        next.port = url.port
+        next.head.path = url.path
+        // A relative location keeps the probe's own `Host` header.
+        if URLParts(location).hostAndPort != nil { next.head.authority = url.authority }
+        return next
     }
 }

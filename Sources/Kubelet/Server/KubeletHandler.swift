@@ -24,7 +24,7 @@ struct KubeletHandler: HTTPHandler {
 
     private func answer(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
         switch await self.access.decide(request) {
-        case .allowed: break
+        case .allowed: request.connection?.didAuthenticate()
         case .unauthorized: return try await Self.reply(response, status: 401, text: "Unauthorized")
         case .forbidden(let text): return try await Self.reply(response, status: 403, text: text)
         case .failed(let text): return try await Self.reply(response, status: 500, text: text)

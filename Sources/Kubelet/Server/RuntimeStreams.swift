@@ -16,32 +16,19 @@ final class RuntimeStreams: Sendable {
 
     /// Carries a request to the URL that the runtime gave for it, and back what comes of it.
     func forward(_ url: String, request: HTTPServerRequest, response: HTTPResponseWriter) async throws {
-        guard let (endpoint, path) = Self.parse(url) else {
+        guard let target = HTTPURL(url), !target.isSecure else {
             throw OperationError("the runtime's streaming URL \(url) cannot be used")
         }
-        let (client, forgotten) = try self.client(endpoint)
+        let (client, forgotten) = try self.client(target.endpoint)
         for client in forgotten { await client.shutdown() }
         try await UpgradeProxy.forward(
             request,
             response,
             to: client,
             method: request.head.method,
-            path: path,
+            path: target.path,
             without: ["authorization"]
         )
-    }
-
-    /// Takes an `http` URL apart.
-    static func parse(_ url: String) -> (HTTPEndpoint, path: String)? {
-        guard url.hasPrefix("http://") else { return nil }
-        let rest = url.dropFirst(7)
-        let authority = rest.prefix { $0 != "/" }
-        let path = String(rest.dropFirst(authority.count))
-        guard let colon = authority.lastIndex(of: ":"), let port = UInt16(authority[authority.index(after: colon)...])
-        else { return nil }
-        let host = authority[..<colon].filter { $0 != "[" && $0 != "]" }
-        guard !host.isEmpty else { return nil }
-        return (.tcp(host: host, port: Int(port)), path.isEmpty ? "/" : path)
     }
 
     private func client(_ endpoint: HTTPEndpoint) throws -> (HTTPClient, forgotten: [HTTPClient]) {

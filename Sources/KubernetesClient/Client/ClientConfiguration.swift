@@ -1,3 +1,4 @@
+internal import Core
 package import Identity
 package import Transport
 
@@ -39,7 +40,7 @@ package struct ClientConfiguration: Sendable {
 
     /// Creates the configuration from a kubeconfig context.
     package init(_ connection: Kubeconfig.Connection, userAgent: String) throws(ClientError) {
-        let server = try ServerURL(connection.server)
+        let server = try HTTPURL(server: connection.server)
         var tls: TLSClientConfiguration?
         if server.isSecure {
             let trust: TLSClientConfiguration.Trust
@@ -56,13 +57,13 @@ package struct ClientConfiguration: Sendable {
             )
         }
         self.init(
-            endpoint: .tcp(host: server.host, port: server.port),
+            endpoint: server.endpoint,
             tls: tls,
             token: connection.token,
             userAgent: userAgent
         )
         self.tokenPath = connection.tokenPath
-        self.pathPrefix = server.path
+        self.pathPrefix = server.pathPrefix
         self.namespace = connection.namespace
     }
 }

@@ -60,6 +60,7 @@ package final class GRPCRouter: HTTPHandler {
         // Whatever is unusual about a call is for `handle` to say.
         if let timeout = headers.first("grpc-timeout"), GRPCTimeout.parse(timeout) == nil { return nil }
         if let encoding = headers.first("grpc-encoding"), encoding != "identity" { return nil }
+        request.connection?.didAuthenticate()
         let messageBytesMax = self.messageBytesMax
         return { body, response in
             let call = GRPCDirectCall(request: request, response: response, counts: method.counts)
@@ -79,6 +80,8 @@ package final class GRPCRouter: HTTPHandler {
             if let refusal = Self.refusal(of: request) {
                 return try await response.respond(status: refusal, headers: ["content-type": "text/plain"])
             }
+            // A gRPC port that does not require client certificates is open to everyone who reaches it.
+            request.connection?.didAuthenticate()
             try await self.answer(request, response)
         } catch {
             // The response cannot be sent any more: the client is gone or has its own deadline.

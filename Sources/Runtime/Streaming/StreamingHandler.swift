@@ -14,6 +14,7 @@ struct StreamingHandler: HTTPHandler {
             guard path.count == 2, let ticket = self.tickets.take(path[1]), ticket.name == path[0] else {
                 throw StreamUpgrade.Refusal(status: 404, message: "404 page not found")
             }
+            request.connection?.didAuthenticate()
             try await self.serve(ticket, request: request, response: response)
         } catch let refusal as StreamUpgrade.Refusal {
             var headers = refusal.headers

@@ -8,7 +8,7 @@ internal import Wire
 /// An element of a scheduler configuration's `extenders`: a server that takes part in decisions over HTTP.
 struct ExtenderSettings: Sendable {
     let urlPrefix: String
-    let url: ServerURL
+    let url: HTTPURL
     let tls: TLSClientConfiguration?
     let timeout: Duration
     /// The last parts of the paths to call; empty for what the extender does not do.
@@ -32,7 +32,7 @@ struct ExtenderSettings: Sendable {
         let isCalled = ["filter", "prioritize", "preempt", "bind"].contains { field[$0 + "Verb"].value != nil }
         self.urlPrefix =
             isCalled || field["urlPrefix"].value != nil ? try field["urlPrefix"].name() : "http://localhost"
-        guard let url = try? ServerURL(self.urlPrefix) else {
+        guard let url = try? HTTPURL(server: self.urlPrefix) else {
             throw field["urlPrefix"].invalid("must be an http or https URL")
         }
         self.url = url

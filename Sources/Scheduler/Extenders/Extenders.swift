@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
@@ -141,7 +142,7 @@ extension Extenders {
         options.version = .negotiated
         let clients = try all.map {
             try HTTPClient(
-                endpoint: .tcp(host: $0.url.host, port: $0.url.port),
+                endpoint: $0.url.endpoint,
                 tls: $0.tls,
                 options: options,
                 logger: logger
@@ -169,7 +170,7 @@ extension Extenders {
         let url = "\(extender.urlPrefix)/\(verb)"
         let head = HTTPRequestHead(
             method: "POST",
-            path: "\(extender.url.path)/\(verb)",
+            path: "\(extender.url.pathPrefix)/\(verb)",
             headers: ["content-type": "application/json"]
         )
         let status: Int

@@ -1,3 +1,4 @@
+internal import Core
 package import Transport
 
 /// A member's clustering configuration, for finding its peers; etcd's flags have the same names.
@@ -48,7 +49,7 @@ package struct ClusterConfiguration: Sendable {
         var members: [InitialMember] = []
         for part in text.split(separator: ",") {
             let pair = part.split(separator: "=", maxSplits: 1).map(String.init)
-            guard pair.count == 2, PeerURL(pair[1]) != nil else {
+            guard pair.count == 2, HTTPURL(origin: pair[1]) != nil else {
                 throw StoreError(.invalidRequest, "\(part) is not name=http://host:port")
             }
             if let place = members.firstIndex(where: { $0.name == pair[0] }) {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import RPC
 internal import Raft
@@ -89,7 +90,7 @@ struct ClusterDirectory: Sendable {
     }
 
     private func ask(_ text: String) async -> Etcd.MemberListResponse? {
-        guard let url = PeerURL(text) else { return nil }
+        guard let url = HTTPURL(origin: text) else { return nil }
         do {
             var options = HTTPClientOptions()
             options.connectTimeout = .seconds(2)

@@ -31,7 +31,7 @@ final class Peer: Sendable {
     private let transport: HTTPClient
     private let context: Context
 
-    init(_ id: NodeID, url: PeerURL, tls: TLSClientConfiguration?, context: Context) throws {
+    init(_ id: NodeID, url: HTTPURL, tls: TLSClientConfiguration?, context: Context) throws {
         self.id = id
         self.context = context
         var options = HTTPClientOptions()

@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import Raft
 internal import Synchronization
@@ -66,7 +67,7 @@ final class PeerNetwork: PeerOutbox {
 
     private func connect(_ id: NodeID, _ text: String) {
         do {
-            guard let url = PeerURL(text) else { throw StoreError(.invalidRequest, EtcdText.badPeerURLs) }
+            guard let url = HTTPURL(origin: text) else { throw StoreError(.invalidRequest, EtcdText.badPeerURLs) }
             let peer = try Peer(id, url: url, tls: self.tls, context: self.context)
             let before = self.state.withLock { state in
                 defer { state.peers[id] = (peer, text) }

@@ -1,3 +1,4 @@
+internal import Core
 internal import RPC
 internal import Raft
 internal import Wire
@@ -80,7 +81,7 @@ struct EtcdClusterService: Sendable {
     }
 
     private static func check(_ peerURLs: [String]) throws -> [String] {
-        guard !peerURLs.isEmpty, peerURLs.allSatisfy({ PeerURL($0) != nil }) else {
+        guard !peerURLs.isEmpty, peerURLs.allSatisfy({ HTTPURL(origin: $0) != nil }) else {
             throw StoreError(.invalidRequest, EtcdText.badPeerURLs)
         }
         return peerURLs.sorted()

@@ -23,6 +23,7 @@ struct StoreHTTPHandler: HTTPHandler {
         }
         do {
             if let route = GatewayRoute.of(HTTPTarget(request.head.path).path), request.head.method != "OPTIONS" {
+                request.connection?.didAuthenticate()
                 return try await self.gateway.answer(request, route: route, to: response)
             }
             let answer = await self.answer(request.head)

@@ -387,10 +387,14 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
             headers: headers
         )
         let exchange = self.addExchange(on: streamID, server, dropsBody: head.method == "HEAD")
-        let body = HTTPBody(exchange)
-        self.starting.append(
-            (HTTPServerRequest(head: request, version: .http2, peer: server.peer, body: body), exchange)
+        let started = HTTPServerRequest(
+            head: request,
+            version: .http2,
+            peer: server.peer,
+            body: HTTPBody(exchange),
+            connection: server.connection
         )
+        self.starting.append((started, exchange))
     }
 
     private func addExchange(

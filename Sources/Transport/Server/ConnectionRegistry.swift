@@ -13,13 +13,11 @@ final class ConnectionRegistry: Sendable {
         var isTicking = false
     }
 
-    private let connectionsMax: Int
     private let tick: TimeAmount
     private let logger: Logger
     private let state: Mutex<State>
 
     init(_ limits: HTTPLimits, logger: Logger) {
-        self.connectionsMax = limits.connectionsMax
         self.tick = PeerPatience.tick(for: limits.unsentTimeout)
         self.logger = logger
         let unsent = UnsentLedger.Limits(
@@ -29,11 +27,11 @@ final class ConnectionRegistry: Sendable {
         self.state = Mutex(State(unsent: UnsentLedger(limits: unsent)))
     }
 
-    /// Adds a connection until it closes. Returns false if there are too many or the server is shutting down.
+    /// Adds a connection until it closes. Returns false if the server is shutting down.
     func add(_ channel: any Channel) -> Bool {
         let id = ObjectIdentifier(channel)
         let isAdded = self.state.withLock {
-            guard !$0.isDraining, $0.channels.count < self.connectionsMax else { return false }
+            guard !$0.isDraining else { return false }
             $0.channels[id] = channel
             return true
         }

@@ -235,7 +235,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             head: HTTPRequestHead(head, scheme: self.server.scheme),
             version: .http1,
             peer: self.server.peer,
-            body: HTTPBody(exchange)
+            body: HTTPBody(exchange),
+            connection: self.server.connection
         )
         self.server.dispatcher.start(request, exchange)
     }

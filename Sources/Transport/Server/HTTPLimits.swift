@@ -1,7 +1,7 @@
 /// The bounds a server puts on its peers. Every one has an answer: a status, a reset or a closed connection.
 package struct HTTPLimits: Sendable {
-    /// Connections at a time; more are closed at once.
-    package var connectionsMax = 10_000
+    /// The limit on open connections, which all servers of a process share.
+    package var connectionGate = ConnectionGate.shared
     /// Streams at a time on one HTTP/2 connection; more are refused.
     package var concurrentStreamsMax = 1_000
     /// Bytes of one request head; more is answered 431. As Go's `DefaultMaxHeaderBytes`, which Kubernetes keeps.

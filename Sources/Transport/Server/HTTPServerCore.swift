@@ -75,6 +75,7 @@ final class HTTPServerCore: Sendable {
     private func listen(on address: HTTPEndpoint) async throws -> any Channel {
         let bootstrap = ServerBootstrap(group: TransportLoops.shared)
             .serverChannelOption(.backlog, value: Self.backlog)
+            .pacingAccepts(logger: self.logger)
             .childChannelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture { try self.accept(channel) }
             }
@@ -101,18 +102,23 @@ final class HTTPServerCore: Sendable {
     /// Prepares an accepted connection. On its event loop.
     private func accept(_ channel: any Channel) throws {
         guard self.connections.add(channel) else {
-            self.logger.debug("connection refused: limit reached, or shutting down")
+            self.logger.debug("connection refused: shutting down")
             channel.close(promise: nil)
             return
         }
         let remote = channel.remoteAddress
         let peer = PeerIdentity(remoteAddress: remote?.peerAddress, remotePort: remote?.port)
+        let connection = self.limits.connectionGate.admit(channel, logger: self.logger)
+        // The permissions of a Unix socket have authenticated whoever could open it.
+        if peer.remoteAddress == nil { connection.didAuthenticate() }
         let context = ServerConnectionContext(
             dispatcher: self.dispatcher,
             connections: self.connections,
             limits: self.limits,
             logger: self.logger,
             isSecure: self.isSecure,
+            acceptsUnverifiedClients: self.acceptsUnverifiedClients,
+            connection: connection,
             peer: peer
         )
         let pipeline = channel.pipeline.syncOperations

@@ -10,18 +10,22 @@ package struct HTTPServerRequest: Sendable {
     package var peer: PeerIdentity
     /// The body; may be read once.
     package var body: HTTPBody
+    /// The connection that carries the request, which the handler tells when the client has authenticated.
+    package var connection: AcceptedConnection?
 
     /// A request; tests make their own.
     package init(
         head: HTTPRequestHead,
         version: HTTPVersion = .http2,
         peer: PeerIdentity = PeerIdentity(),
-        body: HTTPBody = HTTPBody()
+        body: HTTPBody = HTTPBody(),
+        connection: AcceptedConnection? = nil
     ) {
         self.head = head
         self.version = version
         self.peer = peer
         self.body = body
+        self.connection = connection
     }
 
     /// The whole body, or `TransportError.bodyTooLarge` as soon as it exceeds `limit` bytes.

@@ -48,6 +48,9 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
         case let event as TLSUserEvent:
             guard case .handshakeCompleted(let name) = event else { break }
             self.server.peer.certificates = Self.peerCertificates(context)
+            if !self.server.peer.certificates.isEmpty, !self.server.acceptsUnverifiedClients {
+                self.server.connection.didAuthenticate()
+            }
             self.decide(name == "h2" ? .http2 : .http1, context)
         case is ServerConnectionContext.DrainEvent:
             context.close(promise: nil)

@@ -10,6 +10,9 @@ struct ServerConnectionContext {
     let limits: HTTPLimits
     let logger: Logger
     let isSecure: Bool
+    /// True if the handshake does not verify client certificates, so that showing one proves nothing.
+    let acceptsUnverifiedClients: Bool
+    let connection: AcceptedConnection
     var peer: PeerIdentity
 
     var scheme: String { self.isSecure ? "https" : "http" }

@@ -1,8 +1,12 @@
+package import Logging
 internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 
 /// A TCP proxy: passes each connection on to the first of several servers that accepts it. TLS stays end to end.
+///
+/// The relay cannot see who a client is. For the `ConnectionGate`, a connection is anonymous until the server has sent
+/// something on it; from then on it is the server that closes the connections of strangers.
 ///
 /// State: `Mutex`; a connection and its counterpart share an event loop.
 package final class TCPRelay: Sendable {
@@ -18,14 +22,27 @@ package final class TCPRelay: Sendable {
         }
     }
 
+    private typealias Client = (channel: any Channel, accepted: AcceptedConnection)
+
     private static let connectTimeout = TimeAmount.seconds(1)
 
+    private let gate: ConnectionGate
+    private let logger: Logger
     private let targets: @Sendable (_ client: String) -> [Target]
     private let upstreams = Mutex<[ObjectIdentifier: (channel: any Channel, target: Target)]>([:])
 
-    /// - Parameter targets: the servers in the order in which they are tried; called for each connection with the
-    ///   client's IP address. None refuses it.
-    package init(targets: @escaping @Sendable (_ client: String) -> [Target]) {
+    /// - Parameters:
+    ///   - gate: counts both sockets of each relayed connection.
+    ///   - logger: gets a warning when connections are closed for lack of room, or cannot be accepted.
+    ///   - targets: the servers in the order in which they are tried; called for each connection with the client's IP
+    ///     address. None refuses it.
+    package init(
+        gate: ConnectionGate = .shared,
+        logger: Logger,
+        targets: @escaping @Sendable (_ client: String) -> [Target]
+    ) {
+        self.gate = gate
+        self.logger = logger
         self.targets = targets
     }
 
@@ -46,12 +63,15 @@ package final class TCPRelay: Sendable {
         do {
             listener = try await ServerBootstrap(group: TransportLoops.shared)
                 .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+                .pacingAccepts(logger: self.logger)
                 .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
                 .childChannelOption(.autoRead, value: false)
                 .childChannelOption(.allowRemoteHalfClosure, value: true)
                 .childChannelOption(.socketOption(.so_keepalive), value: 1)
                 .childChannelInitializer { channel in
-                    self.connect(channel, to: self.targets(channel.remoteAddress?.peerAddress ?? "")[...])
+                    let accepted = self.gate.admit(channel, logger: self.logger)
+                    let targets = self.targets(channel.remoteAddress?.peerAddress ?? "")
+                    return self.connect((channel, accepted), to: targets[...])
                 }
                 .bind(host: host, port: port).get()
         } catch {
@@ -66,8 +86,8 @@ package final class TCPRelay: Sendable {
         }
     }
 
-    private func connect(_ client: any Channel, to targets: ArraySlice<Target>) -> EventLoopFuture<Void> {
-        let loop = client.eventLoop
+    private func connect(_ client: Client, to targets: ArraySlice<Target>) -> EventLoopFuture<Void> {
+        let loop = client.channel.eventLoop
         guard let target = targets.first else {
             return loop.makeFailedFuture(TransportError(.connectFailed, "relay a connection: no server accepts it"))
         }
@@ -80,16 +100,19 @@ package final class TCPRelay: Sendable {
             .flatMapError { _ in self.connect(client, to: targets.dropFirst()) }
     }
 
-    private func join(_ client: any Channel, to server: any Channel, of target: Target) throws {
+    private func join(_ client: Client, to server: any Channel, of target: Target) throws {
         let key = ObjectIdentifier(server)
         self.upstreams.withLock { $0[key] = (server, target) }
         server.closeFuture.whenComplete { _ in self.upstreams.withLock { $0[key] = nil } }
-        for (near, far) in [(client, server), (server, client)] {
+        let upstream = self.gate.admit(server, from: client.accepted.source, logger: self.logger)
+        for (near, far, vouchedFor) in [
+            (client.channel, server, []), (server, client.channel, [client.accepted, upstream]),
+        ] {
             near.closeFuture.whenComplete { _ in
                 // What was written before goes out first.
                 far.writeAndFlush(ByteBuffer()).whenComplete { _ in far.close(promise: nil) }
             }
-            try near.pipeline.syncOperations.addHandler(Forwarder(to: far))
+            try near.pipeline.syncOperations.addHandler(Forwarder(to: far, vouchingFor: vouchedFor))
             try near.syncOptions?.setOption(.autoRead, value: true)
         }
     }
@@ -101,10 +124,16 @@ extension TCPRelay {
         typealias InboundIn = ByteBuffer
 
         private let far: any Channel
+        private var vouchedFor: [AcceptedConnection]
 
-        init(to far: any Channel) { self.far = far }
+        /// - Parameter connections: count as authenticated once this channel has received something.
+        init(to far: any Channel, vouchingFor connections: [AcceptedConnection]) {
+            self.far = far
+            self.vouchedFor = connections
+        }
 
         func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+            while let connection = self.vouchedFor.popLast() { connection.didAuthenticate() }
             self.far.write(Self.unwrapInboundIn(data), promise: nil)
         }
 

@@ -65,10 +65,11 @@ struct ProberTests {
 
     @Test(arguments: [
         ("https://127.0.0.1/x?y", "https://127.0.0.1:443/x?y"), ("http://127.0.0.1:81", "http://127.0.0.1:81/"),
+        ("/in?next=http://x/", "http://127.0.0.1:80/in?next=http://x/"), ("http://127.0.0.1@x/", nil),
         ("//x", nil), ("http://[::1]:81/", nil), ("http://127.0.0.1:99999/", nil),
     ]) func whereRedirectionsLead(_ location: String, _ url: String?) throws {
         let next = try Self.request("/a/b", 80).redirected(to: location)
-        if let url { #expect(next?.url == url) } else { #expect(next == nil || next?.host == "127.0.0.1") }
+        #expect(next?.url == url)
     }
 
     @Test func whoDoesNotListenIsNotWell() async throws {

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Transport
 
@@ -20,7 +21,7 @@ struct AggregatedServers: Sendable {
             port: reference.port ?? 443
         )
         var peer = RemoteServers.Peer(
-            url: RemoteURL(host: location.host, port: location.port, path: path),
+            url: HTTPURL(isSecure: true, host: location.host, port: location.port, path: path),
             authorityPEM: service.spec.caBundle.isEmpty ? nil : String(decoding: service.spec.caBundle, as: UTF8.self),
             serverName: "\(reference.name).\(reference.namespace).svc"
         )

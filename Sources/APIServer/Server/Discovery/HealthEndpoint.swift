@@ -11,8 +11,10 @@ struct HealthEndpoint: Sendable {
     let shutdown: StartGate
     /// Nil when nothing is kept encrypted.
     let encryption: EncryptionAtRest?
-    /// The components beside the server in its process.
+    /// The components beside the server on its node.
     let components: @Sendable () -> [(name: String, failure: String?)]
+    /// Decides the `ping` check.
+    var starvation = StarvationProbe()
 
     /// True if the path is a health check, which is served before anything else.
     static func serves(_ path: String) -> Bool {
@@ -70,8 +72,9 @@ struct HealthEndpoint: Sendable {
 
     private func checks(_ root: String) async -> [Check] {
         let isReadiness = root == "readyz"
+        let isStarved = await self.starvation.isStarved()
         let problem = await self.storeProblem()
-        var checks: [Check] = [("ping", true, ""), ("log", true, "")]
+        var checks: [Check] = [("ping", !isStarved, "no thread is free to serve requests"), ("log", true, "")]
         checks.append(("etcd", problem == nil, "etcd failed: \(problem ?? "")"))
         if isReadiness {
             // Of a store that only reads, etcd's `/health` says so, too. Who watches whether the server lives is told

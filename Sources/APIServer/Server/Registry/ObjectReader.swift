@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Store
 internal import Wire
@@ -37,6 +38,8 @@ struct ObjectReader: Sendable {
     private let texts: [FieldSelector.TextRequirement]
     /// The read batch size, adapted to the size of earlier objects.
     private var count = 64
+    /// Reads from the embedded store never suspend, so the reader itself has to give way to other requests.
+    private var slice = TimeSlice()
 
     /// - Parameter options: say where to begin; nil: with the first object, as things are now.
     init(
@@ -70,6 +73,7 @@ struct ObjectReader: Sendable {
         var selected: [StoredValue] = []
         var bytes = 0
         while !self.isAtEnd, bytes < Self.pieceBytes {
+            try await self.slice.yieldIfUsedUp()
             // With a selector more must be read than is wanted.
             let page = try await self.read(self.selector.isEverything ? min(self.left, self.count) : self.count)
             var passed = 0
@@ -94,6 +98,7 @@ struct ObjectReader: Sendable {
     ///   `next`.
     mutating func show(_ body: (_ value: Span<UInt8>, _ modRevision: Int64) -> Void) async throws -> Bool {
         guard self.selector.isEverything, self.index == nil, !self.isLimited else { return false }
+        try await self.slice.yieldIfUsedUp()
         let (store, start, end, revision) = (self.store, self.start, self.end, self.revision)
         var (bytes, next) = (0, [UInt8]())
         let shown = try await self.reading {

@@ -164,7 +164,7 @@ extension ResourceService {
                 continue
             }
         }
-        return encoder.response(ListEncoder(encoder: encoder).encode(deleted, revision: page.revision))
+        return encoder.response(try await ListEncoder(encoder: encoder).encode(deleted, revision: page.revision))
     }
 }
 

@@ -54,10 +54,10 @@ extension ResourceService {
         try await self.requireRevision(options.minimumRevision)
         let list = ListEncoder(encoder: encoder)
         let first = try await reader.next()
-        // What is written down as a whole has to be there as a whole.
-        let isWhole = list.writer.needsWhole || call.request.notes.audit?.verdict.level == .requestResponse
+        // The audit log needs the whole response at once.
+        let isWhole = call.request.notes.audit?.verdict.level == .requestResponse
         if reader.isAtEnd || isWhole {
-            return encoder.response(try list.encode(try await reader.rest(after: first)))
+            return encoder.response(try await list.encode(try await reader.rest(after: first)))
         }
         return encoder.response(.pieces(try await ListPieces(encoder: list, values: first, reader: reader)))
     }

@@ -37,7 +37,7 @@ struct ResourceMetricsEndpoint: Sendable {
         } else {
             let objects = try await definition.isNamespaced ? self.pods(info.namespace, known) : self.nodes(known)
             let writer = ListWriter(definition: definition, representation: representation, now: self.clock.now())
-            let items = objects.filter(selector.matches).map(writer.item)
+            let items = try await writer.items(objects.filter(selector.matches)) { writer.item($0) }
             response.body = .whole(writer.list(items, MetaV1.ListMeta()))
         }
         response.headers.append("content-type", representation.contentType(isStream: false))

@@ -18,27 +18,32 @@ struct ListEncoder: Sendable {
         )
     }
 
-    func encode(_ page: ObjectPage) throws -> ByteBuffer {
+    func encode(_ page: ObjectPage) async throws -> ByteBuffer {
         let metadata = MetaV1.ListMeta {
             $0.resourceVersion = String(page.revision)
             $0.continue = page.token?.text ?? ""
             $0.remainingItemCount = page.remainingCount
         }
-        return self.writer.list(try page.items.map(self.item), metadata)
+        return self.writer.list(try await self.items(page.items), metadata)
     }
 
     /// A list of objects that were made, not read.
-    func encode(_ objects: [Message], revision: Int64) -> ByteBuffer {
-        let items = objects.map {
+    func encode(_ objects: [Message], revision: Int64) async throws -> ByteBuffer {
+        let items = try await self.writer.items(objects) {
             self.writer.item(VersionConversion.convert($0, to: self.encoder.call.definition.schema))
         }
         return self.writer.list(items, MetaV1.ListMeta { $0.resourceVersion = String(revision) })
     }
 
+    /// Encodes list items while sharing the thread with other requests.
+    func items(_ values: [StoredValue]) async throws -> [ListItem] {
+        try await self.writer.items(values, self.item)
+    }
+
     /// Encodes a list item. If possible, the stored bytes pass through unchanged, with the resource version appended.
-    func item(_ stored: StoredValue) throws -> ListItem {
+    private func item(_ stored: StoredValue) throws -> ListItem {
         if self.encoder.passesThrough, let item = ListItem(stored) { return item }
-        if let text = self.encoder.text(of: stored, withTypeMeta: false) { return ListItem(text: text) }
+        if let text = self.encoder.text(of: stored, withTypeMeta: false) { return self.writer.item(json: text) }
         let object = try self.encoder.call.codec.decode(stored)
         return self.writer.item(VersionConversion.convert(object, to: self.encoder.call.definition.schema))
     }

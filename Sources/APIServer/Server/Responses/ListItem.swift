@@ -20,7 +20,7 @@ struct ListItem {
         self.init(protobuf[...], suffix: [])
     }
 
-    /// - Parameter text: the object's JSON.
+    /// - Parameter text: the object's JSON, or its entry in a YAML sequence.
     init(text: [UInt8]) {
         self.head = []
         self.object = text[...]

@@ -29,7 +29,7 @@ struct ListPieces: ResponsePieces {
         // sending, by far.
         var (itemBytes, ahead, areShown) = (0, reader, false)
         if encoder.writer.startsWithLength {
-            for value in values { itemBytes += try encoder.item(value).count }
+            for item in try await encoder.items(values) { itemBytes += item.count }
             if encoder.encoder.passesThrough, let bytes = try await Self.shownBytes(reader) {
                 itemBytes += bytes
                 areShown = true
@@ -38,10 +38,10 @@ struct ListPieces: ResponsePieces {
         while !ahead.isAtEnd, !areShown, encoder.writer.startsWithLength || reader.isLimited {
             let values = try await ahead.next()
             guard encoder.writer.startsWithLength else { continue }
-            for value in values { itemBytes += try encoder.item(value).count }
+            for item in try await encoder.items(values) { itemBytes += item.count }
         }
         let isTranscoded = encoder.encoder.wantsStoredVersion && encoder.encoder.call.definition.custom == nil
-        self.areShown = encoder.writer.startsWithLength ? areShown : isTranscoded
+        self.areShown = encoder.writer.startsWithLength ? areShown : isTranscoded && !encoder.writer.isYAML
         let metadata = MetaV1.ListMeta {
             $0.resourceVersion = String(reader.revision)
             $0.continue = ahead.token?.text ?? ""
@@ -114,7 +114,7 @@ struct ListPieces: ResponsePieces {
                 self.stage = .over
                 return ByteBuffer(bytes: self.frame.tail)
             }
-            let items = try self.values.map(self.encoder.item)
+            let items = try await self.encoder.items(self.values)
             self.values = []
             var buffer = ByteBuffer()
             buffer.reserveCapacity(items.reduce(0) { $0 + $1.count + self.frame.separator.count })

@@ -52,18 +52,23 @@ final class APIRouter: Sendable {
         self.metrics = metrics
     }
 
-    func respond(_ request: ServerRequest, peer: PeerIdentity) async -> ServerResponse {
-        var response = await self.answer(request, peer)
+    func respond(_ request: ServerRequest, peer: PeerIdentity, on connection: AcceptedConnection?) async
+        -> ServerResponse
+    {
+        var response = await self.answer(request, peer, on: connection)
         for warning in request.notes.warnings { response.addWarning(warning) }
         if !request.notes.auditID.isEmpty { response.headers.append("audit-id", request.notes.auditID) }
         return response
     }
 
-    private func answer(_ request: ServerRequest, _ peer: PeerIdentity) async -> ServerResponse {
+    private func answer(_ request: ServerRequest, _ peer: PeerIdentity, on connection: AcceptedConnection?) async
+        -> ServerResponse
+    {
         var request = request
         do {
             if !self.gate.isOpen, !HealthEndpoint.serves(request.info.path) { try await self.gate.pass() }
             request.user = try await self.authenticate(request, peer)
+            if !request.user.isAnonymous { connection?.didAuthenticate(as: request.user.name) }
             request.notes.audit(self.audit?.begin(request, peer))
             let user = try await Impersonation(authorizer: self.authorizer).user(of: request)
             if user != request.user { request.notes.audit?.impersonates(user) }
@@ -125,6 +130,9 @@ final class APIRouter: Sendable {
         if request.info.isResourceRequest {
             let info = request.info
             let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
+            if name == APIServer.podAddresses {
+                return try await PodAddressEndpoint(service: self.resources.service).respond(request)
+            }
             guard self.resources.service.resources.resource(name) != nil else {
                 return try await self.customMetrics.respond(request) ?? Self.missing(info)
             }
@@ -140,7 +148,7 @@ final class APIRouter: Sendable {
 
     /// Below the paths of Kubernetes' own groups a `Status` says that nothing is there; elsewhere a text does.
     private static func missing(_ info: RequestInfo) throws -> ServerResponse {
-        let segments = info.path.parts(by: "/")
+        let segments = info.path.split(separator: "/")
         let group = segments.dropFirst().first.map(String.init)
         let isOwn = segments.first == "apis" && ResourceRegistry.builtIn.groups.contains { $0.group == group }
         guard segments.first != "api", !isOwn else { throw StatusError.unknownPath }

@@ -92,7 +92,8 @@ struct HTTPAPIHandler: HTTPHandler {
                 return StatusResponse.make(error, for: apiRequest)
             }
         }
-        return await self.router.respond(apiRequest, peer: request.peer).carried(for: apiRequest)
+        let answer = await self.router.respond(apiRequest, peer: request.peer, on: request.connection)
+        return answer.carried(for: apiRequest)
     }
 
     /// The fields of an answer, with those that every answer has.

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
@@ -13,7 +14,7 @@ struct ComponentStatusEndpoint: Sendable {
 
     let servers: RemoteServers
     let store: any KeyValueStore
-    /// The health of scheduler and controllers, where they are in this process.
+    /// The health of scheduler and controllers, where they run on this node.
     let health: (@Sendable () -> [(name: String, failure: String?)])?
 
     func respond(_ request: ServerRequest, _ definition: ResourceDefinition) async throws -> ServerResponse {
@@ -71,7 +72,7 @@ struct ComponentStatusEndpoint: Sendable {
         if let health = self.health { return health().first { $0.name == name }?.failure }
         let url = "https://127.0.0.1:\(port)/healthz"
         do {
-            var peer = RemoteServers.Peer(url: try RemoteURL(url))
+            var peer = RemoteServers.Peer(url: try HTTPURL(remote: url))
             peer.trustsAnyone = true
             let answer = try await self.servers.send("GET", peer, timeout: Self.timeout)
             return (200..<400).contains(answer.status)

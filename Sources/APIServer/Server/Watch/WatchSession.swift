@@ -70,9 +70,12 @@ struct WatchSession: Sendable {
 
     /// Tells what there is already.
     private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
-        var (reader, values) = (start.initial, start.values)
+        var (reader, values, slice) = (start.initial, start.values, TimeSlice())
         while !values.isEmpty {
-            for value in values { try await self.write(.added, object: try self.encoder.encode(value), to: stream) }
+            for value in values {
+                try await self.write(.added, object: try self.encoder.encode(value), to: stream)
+                try await slice.yieldIfUsedUp()
+            }
             values = try await reader?.next() ?? []
         }
     }

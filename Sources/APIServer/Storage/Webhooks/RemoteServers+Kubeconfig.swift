@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 internal import Transport
 
@@ -6,7 +7,7 @@ extension RemoteServers.Peer {
     init(kubeconfig yaml: String) throws {
         let connection = try Kubeconfig(yaml: yaml).connection()
         self.init(
-            url: try RemoteURL(connection.server),
+            url: try HTTPURL(remote: connection.server),
             authorityPEM: connection.certificateAuthorityPEM,
             serverName: connection.tlsServerName
         )

@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import NIOCore
 internal import Synchronization
@@ -7,7 +8,7 @@ internal import Transport
 final class RemoteServers: Sendable {
     /// A server, and by whom its certificate must be issued.
     struct Peer: Hashable, Sendable {
-        var url: RemoteURL
+        var url: HTTPURL
         /// PEM text; nil: the authorities of the operating system.
         var authorityPEM: String?
         /// The name that the server's certificate must bear, if not the URL's host.
@@ -17,7 +18,7 @@ final class RemoteServers: Sendable {
         var token: String?
         var trustsAnyone = false
 
-        init(url: RemoteURL, authorityPEM: String? = nil, serverName: String? = nil) {
+        init(url: HTTPURL, authorityPEM: String? = nil, serverName: String? = nil) {
             self.url = url
             self.authorityPEM = authorityPEM
             self.serverName = serverName

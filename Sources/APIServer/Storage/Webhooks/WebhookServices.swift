@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Transport
 internal import Wire
@@ -44,13 +45,13 @@ struct WebhookServices: Sendable {
     }
 
     private func peer(_ target: Target) async throws -> RemoteServers.Peer {
-        if let text = target.url { return RemoteServers.Peer(url: try RemoteURL(text)) }
+        if let text = target.url { return RemoteServers.Peer(url: try HTTPURL(remote: text)) }
         guard let (namespace, name, port, path) = target.service else {
             throw StatusError.internalError("webhook has neither URL nor service")
         }
         let resolver = ServiceResolver(stored: self.stored, usesEndpoints: self.stored.routesToEndpoints)
         let location = try await resolver.location(namespace: namespace, name: name, port: port ?? 443)
-        let url = RemoteURL(host: location.host, port: location.port, path: path ?? "/")
+        let url = HTTPURL(isSecure: true, host: location.host, port: location.port, path: path ?? "/")
         return RemoteServers.Peer(url: url, serverName: "\(name).\(namespace).svc")
     }
 }

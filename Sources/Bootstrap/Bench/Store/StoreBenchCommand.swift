@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Logging
 internal import Transport
 
@@ -76,7 +77,7 @@ struct StoreBenchCommand: AsyncParsableCommand {
         }
         return try StoreTarget(
             name: endpoints,
-            endpoints: try Self.words(endpoints).map { try ListenURL("http://" + $0).endpoint },
+            endpoints: try Self.words(endpoints).map { try HTTPURL(flag: "http://" + $0).endpoint },
             pids: Self.words(self.pid).compactMap { Int32($0) },
             tls: tls,
             logger: logger

@@ -113,7 +113,7 @@ struct APIServerCommand: AsyncParsableCommand {
     }
 
     private func etcdStore(_ files: CertificateFiles, _ logger: Logger) throws -> EtcdStore {
-        let urls = try (self.etcdServers ?? "").split(separator: ",").map { try ListenURL(String($0)) }
+        let urls = try (self.etcdServers ?? "").split(separator: ",").map { try HTTPURL(flag: String($0)) }
         var tls: TLSClientConfiguration?
         if urls.contains(where: \.isSecure) {
             tls = TLSClientConfiguration(

@@ -26,6 +26,7 @@ enum ComponentRun {
         following certificates: CertificateFiles? = nil,
         _ body: @escaping @Sendable () async throws -> Void
     ) async throws {
+        DescriptorLimit.raise()
         try await Self.untilEnd { group in
             group.addPart("component", body)
             group.addPart("return of memory") { try await MemoryReturn.run(clock: CoalescingClock.system) }

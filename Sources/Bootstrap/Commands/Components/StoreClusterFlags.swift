@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Store
 internal import Transport
 
@@ -29,9 +30,9 @@ struct StoreClusterFlags: ParsableArguments {
     private static let defaultURL = "http://localhost:2380"
 
     /// The peer listen URLs.
-    func listeners() throws -> [ListenURL] {
+    func listeners() throws -> [HTTPURL] {
         guard self.isMeant else { return [] }
-        return try Self.list(self.listenPeerUrls ?? Self.defaultURL).map { try ListenURL($0) }
+        return try Self.list(self.listenPeerUrls ?? Self.defaultURL).map { try HTTPURL(flag: $0) }
     }
 
     /// The certificate that peers see.
@@ -53,7 +54,7 @@ struct StoreClusterFlags: ParsableArguments {
         guard self.isMeant else { return nil }
         let listened = Self.list(self.listenPeerUrls ?? Self.defaultURL)
         let peerURLs = self.initialAdvertisePeerUrls.map(Self.list) ?? listened
-        for url in peerURLs where PeerURL(url) == nil {
+        for url in peerURLs where HTTPURL(origin: url) == nil {
             throw BootstrapError(
                 .badOption,
                 "--initial-advertise-peer-urls: \(url) is not a URL of scheme, host and port"

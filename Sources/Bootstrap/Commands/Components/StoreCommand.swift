@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Identity
 internal import Store
 internal import Transport
@@ -26,7 +27,7 @@ struct StoreCommand: AsyncParsableCommand {
         let logger = self.logging.logger()
         let files = CertificateFiles(logger)
         let urls = self.listenClientUrls.split(separator: ",").map(String.init)
-        let listen = try urls.map { try ListenURL($0) }
+        let listen = try urls.map { try HTTPURL(flag: $0) }
         var configuration = StoreServer.Configuration(
             listen: listen.map(\.endpoint),
             tls: try self.clientTLS.server(isNeeded: listen.contains(where: \.isSecure), files)

@@ -1,3 +1,4 @@
+internal import Core
 internal import Wire
 
 /// Validation of the `clientConfig` of admission and conversion webhooks.
@@ -13,22 +14,15 @@ enum WebhookClientRules {
     }
 
     private static func errors(ofURL url: String, _ path: FieldPath) -> [FieldError] {
-        var rest = url[...]
-        func cut(at mark: Character) -> String {
-            guard let index = rest.firstIndex(of: mark) else { return "" }
-            defer { rest = rest[..<index] }
-            return String(rest[index...].dropFirst())
-        }
-        let (fragment, query) = (cut(at: "#"), cut(at: "?"))
-        let separator = rest.firstRange(of: "://")
-        let scheme = separator.map { rest[..<$0.lowerBound].lowercased() } ?? ""
-        let host = separator.map { rest[$0.upperBound...].prefix { $0 != "/" } } ?? ""
+        let parts = URLParts(url)
+        let (scheme, host) = (parts.scheme ?? "", parts.hostAndPort ?? "")
+        let (fragment, query) = (parts.fragment ?? "", parts.query ?? "")
         let form = "; desired format: https://host[/path]"
         var errors: [FieldError] = []
         if scheme != "https" { errors.append(.invalid(path, scheme, "'https' is the only allowed URL scheme" + form)) }
         if host.isEmpty { errors.append(.invalid(path, "", "host must be specified" + form)) }
-        if let end = host.lastIndex(of: "@") {
-            errors.append(.invalid(path, String(host[..<end]), "user information is not permitted in the URL"))
+        if let userInfo = parts.userInfo {
+            errors.append(.invalid(path, userInfo, "user information is not permitted in the URL"))
         }
         if !fragment.isEmpty { errors.append(.invalid(path, fragment, "fragments are not permitted in the URL")) }
         if !query.isEmpty { errors.append(.invalid(path, query, "query parameters are not permitted in the URL")) }

@@ -18,7 +18,7 @@ extension RegistryConnection {
     }
 
     /// Gets what the host wants to see with each request, as its refusal asks for.
-    func authenticate(_ headers: [String], on url: RegistryURL) async throws {
+    func authenticate(_ headers: [String], on url: HTTPURL) async throws {
         for challenge in headers.compactMap(AuthenticationChallenge.init) {
             switch challenge {
             case .basic:
@@ -33,8 +33,7 @@ extension RegistryConnection {
         }
     }
 
-    private func token(realm: String, service: String?, scope: String?, _ registry: RegistryURL) async throws -> String
-    {
+    private func token(realm: String, service: String?, scope: String?, _ registry: HTTPURL) async throws -> String {
         var fields = [("scope", scope ?? "repository:\(self.reference.repository):pull")]
         if let service { fields.append(("service", service)) }
         // An identity token goes into a body: addresses are logged on the way.
@@ -45,7 +44,7 @@ extension RegistryConnection {
         }
         let form = fields.map { "\($0)=\(PercentEncoding.encode($1, keeping: Self.kept))" }.joined(separator: "&")
         let joint = realm.contains("?") ? "&" : "?"
-        guard let url = RegistryURL(isExchange ? realm : realm + joint + form), url.isSecure || !registry.isSecure
+        guard let url = HTTPURL(isExchange ? realm : realm + joint + form), url.isSecure || !registry.isSecure
         else {
             throw RuntimeError(.unavailable, "\(self.reference): unusable token service \(realm)")
         }

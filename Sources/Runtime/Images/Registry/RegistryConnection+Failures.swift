@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import Transport
 
@@ -10,13 +11,13 @@ extension RegistryConnection {
     }
 
     /// No answer came, or it broke off. What is not the connection's fault is answered as it is.
-    func failure(at url: RegistryURL, _ error: any Error) -> any Error {
+    func failure(at url: HTTPURL, _ error: any Error) -> any Error {
         guard let transport = error as? TransportError else { return error }
         let place = url.endpoint.description
         let settings = self.host.settings ?? "certs.d/\(self.reference.registry)/hosts.toml"
         switch transport.handshakeProblem {
         case .plainText?:
-            let usual = RegistryURL(registry: self.reference.registry, path: "")
+            let usual = HTTPURL(registry: self.reference.registry, path: "")
             let isRegistry = usual?.host == url.host && usual?.port == url.port
             let line = isRegistry ? #"server = "http://\#(place)""# : #"[host."http://\#(place)"]"#
             let text = "\(self.reference): \(place) speaks HTTP, not HTTPS; say so in \(settings): \(line)"
@@ -35,7 +36,7 @@ extension RegistryConnection {
     }
 
     /// The registry answered with another status than it should.
-    func refusal(_ response: HTTPClientResponse, at url: RegistryURL) async -> RuntimeError {
+    func refusal(_ response: HTTPClientResponse, at url: HTTPURL) async -> RuntimeError {
         let name = "\(self.reference)"
         switch response.status {
         case 401, 403: return self.denial(response.status)

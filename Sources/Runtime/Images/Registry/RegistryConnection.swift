@@ -83,7 +83,7 @@ final class RegistryConnection: Sendable {
         throw await self.refusal(response, at: url)
     }
 
-    private func follow(_ first: RegistryURL, plain: HTTPHeaders, timeout: Duration?) async throws
+    private func follow(_ first: HTTPURL, plain: HTTPHeaders, timeout: Duration?) async throws
         -> HTTPClientResponse
     {
         var url = first
@@ -110,7 +110,7 @@ final class RegistryConnection: Sendable {
 
     /// - Parameter form: makes it a POST.
     func send(
-        _ url: RegistryURL,
+        _ url: HTTPURL,
         _ headers: HTTPHeaders,
         form: String? = nil,
         timeout: Duration? = RegistryConnection.patience
@@ -124,7 +124,7 @@ final class RegistryConnection: Sendable {
         }
     }
 
-    private func client(_ url: RegistryURL) throws -> HTTPClient {
+    private func client(_ url: HTTPURL) throws -> HTTPClient {
         try self.state.withLock { state in
             if let client = state.clients[url.origin] { return client }
             var options = HTTPClientOptions()

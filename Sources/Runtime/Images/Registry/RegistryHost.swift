@@ -1,3 +1,4 @@
+internal import Core
 internal import Transport
 
 /// A machine that serves images: a registry, or one that stands in for it.
@@ -13,7 +14,7 @@ struct RegistryHost: Sendable {
     }
 
     /// The base URL of its API: `https://mirror.example/v2`.
-    var root: RegistryURL
+    var root: HTTPURL
     var capabilities = Set(Capability.allCases)
     /// The TLS configuration for this host.
     var tls = TLSClientConfiguration()
@@ -24,20 +25,20 @@ struct RegistryHost: Sendable {
 
     /// The registry itself, as its name has it.
     init?(registry: String) {
-        guard let root = RegistryURL(registry: registry, path: "/v2") else { return nil }
+        guard let root = HTTPURL(registry: registry, path: "/v2") else { return nil }
         self.init(root: root)
     }
 
-    init(root: RegistryURL) {
+    init(root: HTTPURL) {
         self.root = root
     }
 
     /// The URL of something below the root. A host that stands in for a registry is told for which, as it may do so
     /// for several.
-    func url(_ path: String, of registry: String) -> RegistryURL {
+    func url(_ path: String, of registry: String) -> HTTPURL {
         var url = self.root
         url.path += "/" + path
-        if RegistryURL(registry: registry, path: "/v2")?.origin != self.root.origin { url.path += "?ns=\(registry)" }
+        if HTTPURL(registry: registry, path: "/v2")?.origin != self.root.origin { url.path += "?ns=\(registry)" }
         return url
     }
 }

@@ -1,4 +1,5 @@
 internal import CTOML
+internal import Core
 internal import Glibc
 internal import KubernetesAPI
 internal import Linux
@@ -43,9 +44,9 @@ struct RegistryHostsFile {
     }
 
     /// Without a scheme it is https; the API is below `/v2`, unless the file says that the path is all.
-    private func root(_ name: String, _ settings: JSONObject) throws -> RegistryURL {
+    private func root(_ name: String, _ settings: JSONObject) throws -> HTTPURL {
         let text = name.hasPrefix("http://") || name.hasPrefix("https://") ? name : "https://" + name
-        guard var url = RegistryURL(text), !url.path.contains("?") else {
+        guard var url = HTTPURL(text), !url.path.contains("?") else {
             throw RuntimeError(.invalidArgument, "\(self.path): \(name) is no URL of a host")
         }
         while url.path.hasSuffix("/") { url.path.removeLast() }
