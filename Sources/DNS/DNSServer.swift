@@ -44,7 +44,13 @@ package struct DNSServer: Sendable {
             )
         )
         let permission = QueryPermission(QueryPermission.loopback + self.configuration.clients)
-        let listener = DNSListener(addresses: addresses, port: port, permission: permission, responder: responder)
+        let listener = DNSListener(
+            addresses: addresses,
+            port: port,
+            permission: permission,
+            responder: responder,
+            logger: self.logger
+        )
         let corefile = CorefileWatch(
             responder: responder,
             configuration: self.configuration,
@@ -60,8 +66,16 @@ package struct DNSServer: Sendable {
         }
     }
 
+    /// The entry that `make` derives from an object; nil while the object is in `Quarantine`.
+    private static func entry(of object: Message, _ make: () -> ZoneEntry?) -> ZoneEntry? {
+        let work = GuardedWork("dns", on: object)
+        return work.isSkipped ? nil : work.run(make)
+    }
+
     private func followServices(for responder: QueryResponder) async throws {
-        let feed = try ObjectFeed(of: CoreV1.Service.self, client: self.client) { ZoneEntry($0) }
+        let feed = try ObjectFeed(of: CoreV1.Service.self, client: self.client) { service in
+            Self.entry(of: service.underlying) { ZoneEntry(service) }
+        }
         try await feed.run(clock: self.clock, seed: self.seed, logger: self.logger) { change in
             responder.service.withLock { service in
                 switch change {
@@ -76,7 +90,8 @@ package struct DNSServer: Sendable {
 
     private func followSlices(for responder: QueryResponder) async throws {
         let feed = try ObjectFeed(of: DiscoveryV1.EndpointSlice.self, client: self.client) { slice in
-            (name: "\(slice.metadata.namespace)/\(slice.metadata.name)", entry: ZoneEntry(slice))
+            let entry = Self.entry(of: slice.underlying) { ZoneEntry(slice) }
+            return (name: "\(slice.metadata.namespace)/\(slice.metadata.name)", entry: entry)
         }
         try await feed.run(clock: self.clock, seed: self.seed &+ 1, logger: self.logger) { change in
             responder.service.withLock { service in

@@ -12,7 +12,8 @@ mkdir -p "$output" "$work"/{debian,root/DEBIAN} "$usr"/{bin,lib/systemd/system} 
     "$usr"/share/{man/man1,bash-completion/completions,zsh/vendor-completions,fish/vendor_completions.d}
 
 # One file is all three programs: see Martlet.swift and BundledShim.swift.
-strip -o "$work/martlet" "$programs/martlet"
+# The symbol table stays, for the backtraces in crash reports. It is never loaded into memory.
+strip --strip-debug -o "$work/martlet" "$programs/martlet"
 strip -o "$work/shim" "$programs/containerd-shim-martlet-v1"
 trailer="martlet-shim $(sha256sum < "$work/shim" | cut -c1-64) $(stat -c %s "$work/shim")"
 { cat "$work/martlet" "$work/shim"; printf '%-128s' "$trailer"; } > "$usr/bin/martlet"

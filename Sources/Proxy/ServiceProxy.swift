@@ -194,10 +194,16 @@ package final class ServiceProxy: Sendable {
         defer { (kept.maps, kept.zone) = (maps, zone) }
         let reader = ServiceTable(nodeName: self.configuration.nodeName, zone: zone)
         for key in changed {
-            let ports = sources.services.get(key).map {
-                reader.ports(of: $0, slices: self.slices(of: key, in: sources))
+            guard let service = sources.services.get(key), case let work = GuardedWork("proxy", on: service.underlying),
+                !work.isSkipped
+            else {
+                maps.update(key, ports: [])
+                continue
             }
-            maps.update(key, ports: ports ?? [])
+            work.run {
+                work.passFailPoint()
+                maps.update(key, ports: self.ports(of: service, in: sources, reader: reader))
+            }
         }
         if isWhole {
             kept.kernel = KernelTable(kept.nft)
@@ -243,6 +249,19 @@ package final class ServiceProxy: Sendable {
             try await kept.nft.remove(table: name, family: .ip)
         }
         kept.mayHaveFormerTable = false
+    }
+
+    /// The ports of a Service with their endpoints; none if it is too large.
+    private func ports(of service: CoreV1.Service, in sources: Sources, reader: ServiceTable) -> [ServicePort] {
+        let key = ObjectKey(service.metadata)
+        let slices = self.slices(of: key, in: sources)
+        let count = ServiceTable.entryCount(of: service, slices: slices)
+        guard count > ServiceTable.entriesMax else { return reader.ports(of: service, slices: slices) }
+        self.logger.error(
+            "service is too large to be proxied: reduce its ports, external addresses or endpoints",
+            metadata: [LogKey.name: "\(key)", "entries": "\(count)", "limit": "\(ServiceTable.entriesMax)"]
+        )
+        return []
     }
 
     private func slices(of service: ObjectKey, in sources: Sources) -> [DiscoveryV1.EndpointSlice] {

@@ -103,8 +103,16 @@ package final class Scheduler: Sendable {
         }
         self.informers.onChange(pods) { [unowned self] change in
             let old = change.old.map(CoreV1.Pod.init(underlying:))
-            guard let pod = (change.new.map(CoreV1.Pod.init(underlying:)) ?? old).map(ScheduledPod.init) else { return }
-            self.update { $0.podChanged(from: old, to: pod, isGone: change.new == nil, now: $1) }
+            guard let new = change.new, case let work = GuardedWork(scheduling: new), !work.isSkipped else {
+                // Only the name is read, so that the deletion of any pod gets through.
+                let key = ObjectKey(change.metadata)
+                let pod = ScheduledPod(
+                    CoreV1.Pod { ($0.metadata.namespace, $0.metadata.name) = (key.namespace, key.name) }
+                )
+                return self.update { $0.podChanged(from: nil, to: pod, isGone: true, now: $1) }
+            }
+            let pod = work.run { ScheduledPod(CoreV1.Pod(underlying: new)) }
+            self.update { machine, now in work.run { machine.podChanged(from: old, to: pod, isGone: false, now: now) } }
         }
         self.observe(CoreV1.Node.resource) { $0.nodeChanged(from: $1.old, to: $1.new, now: $1.now) }
         self.observe(PolicyV1.PodDisruptionBudget.resource) { $0.budgetChanged($1.key, to: $1.new) }
@@ -183,8 +191,13 @@ package final class Scheduler: Sendable {
         _ input: @escaping @Sendable (inout SchedulerMachine, Change<Object>) -> Void
     ) {
         self.informers.onChange(InformerScope(resource)) { [unowned self] change in
-            let (old, new) = (change.old.map(Object.init(underlying:)), change.new.map(Object.init(underlying:)))
-            self.update { input(&$0, Change(key: ObjectKey(change.metadata), old: old, new: new, now: $1)) }
+            // To the machine, a skipped object does not exist.
+            func visible(_ object: Message?) -> Object? {
+                object.flatMap { GuardedWork(scheduling: $0).isSkipped ? nil : Object(underlying: $0) }
+            }
+            let (key, old, new) = (ObjectKey(change.metadata), visible(change.old), visible(change.new))
+            guard let work = (new ?? old).map({ GuardedWork(scheduling: $0.underlying) }) else { return }
+            self.update { machine, now in work.run { input(&machine, Change(key: key, old: old, new: new, now: now)) } }
         }
     }
 
@@ -395,4 +408,9 @@ package final class Scheduler: Sendable {
             )
         }
     }
+}
+
+extension GuardedWork {
+    /// The scheduler's work on an object.
+    init(scheduling object: Message) { self.init("scheduler", on: object) }
 }

@@ -180,6 +180,14 @@ struct SchedulerMachine: ~Copyable {
     }
 
     private mutating func decide(_ pod: ScheduledPod, verdict: ExtenderVerdict?, now: Instant) {
+        let work = GuardedWork(scheduling: pod.pod.underlying)
+        work.run {
+            work.passFailPoint()
+            self.runCycle(for: pod, verdict: verdict, now: now)
+        }
+    }
+
+    private mutating func runCycle(for pod: ScheduledPod, verdict: ExtenderVerdict?, now: Instant) {
         let cycle = self.cycle(for: pod)
         switch cycle.run(with: verdict, random: &self.random) {
         case .node(let node): self.reserve(node, for: cycle.input, now: now)
@@ -237,9 +245,10 @@ struct SchedulerMachine: ~Copyable {
             if let pod = self.queued(first) {
                 // They may refuse the nominated node, and must then have seen the others.
                 let cycle = self.cycle(for: pod)
-                let nodes = Set(cycle.feasibleNominated() + cycle.search()).sorted().compactMap {
-                    self.cluster.nodes[$0].node
+                let found = GuardedWork(scheduling: pod.pod.underlying).run {
+                    cycle.feasibleNominated() + cycle.search()
                 }
+                let nodes = Set(found).sorted().compactMap { self.cluster.nodes[$0].node }
                 if !nodes.isEmpty { return self.due.append(.consultExtenders(pod, nodes: nodes)) }
                 self.decide(pod, verdict: nil, now: now)
             }

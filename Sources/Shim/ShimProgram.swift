@@ -10,6 +10,7 @@ package struct ShimProgram {
 
     /// Runs to the end; the result is the exit status. Serving a pod happens in a child, which does not return.
     package func run() -> Int32 {
+        Self.protectFromOOMKiller()
         do throws(TaskError) {
             let arguments = try ShimArguments(self.words)
             switch arguments.command {
@@ -28,6 +29,14 @@ package struct ShimProgram {
             Self.say("containerd-shim-martlet-v1: \(error.message)\n", to: 2)
             return 1
         }
+    }
+
+    /// Under a runtime that is protected from the OOM killer at all, takes the score of containerd's shims. That is
+    /// below every pod's, whereas the runtime, which can be restarted, may have a higher one.
+    private static func protectFromOOMKiller() {
+        let path = "/proc/self/oom_score_adj"
+        guard let score = Files.line(path).flatMap({ Int($0) }), score < 0 else { return }
+        try? Files.write(Array("-998".utf8), to: path)
     }
 
     private static func say(_ text: String, to number: Int32) { StandardStream.write(Array(text.utf8), to: number) }

@@ -1,15 +1,14 @@
-internal import ArgumentParser
 internal import Bootstrap
 internal import CommandLineTool
 
 /// The program `martlet`: all it does is in `Bootstrap`. Through a link named `mctl` it is the client.
 @main
 struct Martlet {
-    static func main() async {
+    static func main() {
         if CommandLine.arguments.first?.split(separator: "/").last == "mctl" {
-            await MctlCommand.run(commandLine: CommandLine.arguments)
+            AsyncMain.run { await MctlCommand.run(commandLine: CommandLine.arguments) }
         } else {
-            await MartletCommand.main()
+            MartletCommand.start()
         }
     }
 }

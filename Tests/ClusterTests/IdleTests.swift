@@ -3,14 +3,15 @@ import Testing
 /// The cost of a cluster that has nothing to do, counted in wake-ups (voluntary context switches) and in pages.
 struct IdleTests {
     /// Periodic work shares ticks that are five seconds apart. Between them little but Dispatch's monitor wakes up,
-    /// once a second, while one sleep of a task costs about five wake-ups: a part that polls leaves no second quiet.
+    /// once a second in each of three processes, while one sleep of a task costs about five wake-ups: a part that polls
+    /// leaves no second quiet.
     /// About half of all seconds are, so three in two minutes are found on any machine.
-    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func nothingPollsBetweenTicks() throws {
+    @Test(.isolatedMachine) func nothingPollsBetweenTicks() throws {
         let output = try IsolatedMachine.run(
             """
             echo "== up"; timeout 100 $M up $F --detach >/dev/null; echo "status $?"
-            pid=$(cat $D/state/martlet.pid)
-            switches() { grep -s ^voluntary_ctxt_switches /proc/$pid/task/*/status; }
+            pids=$(pgrep -f "up --data-dir $D/")
+            switches() { for pid in $pids; do grep -sH ^voluntary_ctxt_switches /proc/$pid/task/*/status; done; }
             echo "== wake-ups"
             quiet=0
             for second in $(seq 120); do
@@ -19,7 +20,7 @@ struct IdleTests {
                 count=$(awk 'NR == FNR { old[$1] = $2; next } { sum += $2 - old[$1] } END { print sum }' \\
                     $D/before $D/after)
                 echo -n "$count "
-                [ "$count" -le 5 ] && [ $((++quiet)) = 3 ] && break
+                [ "$count" -le 7 ] && [ $((++quiet)) = 3 ] && break
             done
             echo; echo "== quiet seconds"; echo $quiet
             """
@@ -28,15 +29,16 @@ struct IdleTests {
         #expect(output["quiet seconds"] == "3", "\(output)")
     }
 
-    /// Memory that is the process's own, in KiB. That of its code depends on the build: `make bench` has it.
-    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func anIdleClusterAndIdleWatchesHoldLittleMemory() throws {
+    /// Memory that is the processes' own, in KiB. That of its code depends on the build: `make bench` has it.
+    @Test(.isolatedMachine) func anIdleClusterAndIdleWatchesHoldLittleMemory() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach >/dev/null
+            pids=$(pgrep -f "up --data-dir $D/")
             # Without transparent huge pages, of which a machine may give one to each thread, and each core's threads.
             memory() {
-                awk -v cores=$(nproc) '/^Anonymous/ { all = $2 } /^AnonHugePages/ { print all - $2 - 256 * cores }' \\
-                    /proc/$(cat $D/state/martlet.pid)/smaps_rollup
+                awk -v cores=$(nproc) '/^Pss_(Anon|Shmem)/ { all += $2 } /^AnonHugePages/ { all -= $2 }
+                    END { print all - 3 * 256 * cores }' $(printf '/proc/%s/smaps_rollup ' $pids)
             }
             echo "== idle"; memory
             pki=$D/data/pki url="https://127.0.0.1:6443/api/v1/namespaces/default/services?watch=1&n=[1-100]"
@@ -52,7 +54,7 @@ struct IdleTests {
         #expect(output["watches"] == "500")
         let idle = try #require(output["idle"].flatMap { Int($0) })
         let watched = try #require(output["watched"].flatMap { Int($0) })
-        #expect(idle < 28 << 10)
+        #expect(idle < 36 << 10)
         #expect((watched - idle) / 500 < 56)
     }
 }

@@ -25,8 +25,9 @@ struct SupervisorTests {
     }
 
     @Test(arguments: [true, false])
-    func aComponentThatEndsStartsAnew(byError: Bool) async {
-        let supervisor = Supervisor()
+    func aComponentThatEndsStartsAnew(byError: Bool) async throws {
+        let board = try ProcessBoard()
+        let supervisor = Supervisor(sharing: (board, .node))
         supervisor.didStart()
         let starts = Starts()
         let (restarted, restart) = AsyncStream.makeStream(of: Int.self)
@@ -42,9 +43,9 @@ struct SupervisorTests {
         }
         #expect(await restarted.first { _ in true } == 2)
         // It has only just begun again.
-        let health = supervisor.health
-        #expect(health.map(\.name) == ["dns"])
-        #expect(health.first?.failure == (byError ? "Failure()" : "dns ended by itself"))
+        let health = board.health(now: SystemWallClock().steady())
+        #expect(health.map(\.name) == ["controllers-process", "dns", "node-process"])
+        #expect(health.map(\.failure) == [nil, byError ? "Failure()" : "dns ended by itself", nil])
         run.cancel()
         await #expect(throws: CancellationError.self) { try await run.value }
     }

@@ -7,7 +7,10 @@ enum ModuleMap {
     }
 
     static let layers: [[String]] = [
-        ["CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML"],
+        [
+            "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
+            "CCrash",
+        ],
         ["Core", "CEL", "Wire", "KubernetesAPI"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
         ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],

@@ -35,7 +35,7 @@ struct ClusterBench {
     }
 
     private func measureIdle(_ cluster: BenchCluster, _ report: @Sendable (String) -> Void) async throws {
-        let meter = ProcessMeter(pid: cluster.pid)
+        let meter = ProcessMeter.node(supervisor: cluster.pid)
         let before = meter.processorTime()
         try await Task.sleep(for: self.idle)
         let used = (meter.processorTime() - before).seconds / self.idle.seconds * 100
@@ -79,7 +79,7 @@ struct ClusterBench {
         }
         let path = "/api/v1/namespaces/default/configmaps"
         let http = try cluster.makeHTTPClient()
-        let meter = ProcessMeter(pid: cluster.pid)
+        let meter = ProcessMeter.node(supervisor: cluster.pid)
         for (verb, path) in [("GET", path + "/bench-0"), ("LIST of \(count)", path)] {
             for (name, accept) in [("protobuf", "application/vnd.kubernetes.protobuf"), ("JSON", "application/json")] {
                 let before = meter.processorTime()

@@ -1,32 +1,53 @@
 internal import Glibc
 internal import Linux
 
-/// A process's resource usage, read from /proc (proc(5)).
+/// The resource usage of a process, or of all processes of a node, read from /proc (proc(5)).
 struct ProcessMeter {
     var pid: Int32
+    /// The processes that are counted with it.
+    var forks: [Int32] = []
 
-    /// The memory that the process has resident, and the part of that which is its own and not a file's, in bytes.
+    var processes: [Int32] { [self.pid] + self.forks }
+
+    /// The meter of a node's supervisor and the processes that it has forked by now, which have its command line.
+    static func node(supervisor pid: Int32) -> ProcessMeter {
+        let line = ProcessMeter(pid: pid).read("cmdline")
+        let all = ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) }.map { ProcessMeter(pid: $0) }
+        return ProcessMeter(pid: pid, forks: all.filter { $0.parent() == pid && $0.read("cmdline") == line }.map(\.pid))
+    }
+
+    private var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0) } }
+
+    /// The memory that the processes have resident, and the part of that which is their own and not a file's, in bytes.
+    /// Pages that they share count once. For those of files that is a lower bound, since /proc does not tell by whom
+    /// they are shared.
     func resident() -> (totalBytes: Int, anonymousBytes: Int) {
-        (self.field("VmRSS", of: "status"), self.field("RssAnon", of: "status"))
+        let meters = self.meters
+        guard meters.count > 1 else { return (self.field("VmRSS", of: "status"), self.field("RssAnon", of: "status")) }
+        let own = self.sum("Pss_Anon", of: "smaps_rollup") + self.sum("Pss_Shmem", of: "smaps_rollup")
+        let files = meters.map { $0.field("RssFile", of: "status") } + [self.sum("Pss_File", of: "smaps_rollup")]
+        return (own + (files.max() ?? 0), own)
     }
 
     /// The most that the process had resident since it began or `resetPeak()`, in bytes.
     func peakResidentBytes() -> Int {
-        self.field("VmHWM", of: "status")
+        self.sum("VmHWM", of: "status")
     }
 
     /// Makes the peak what is resident now (proc(5), clear_refs); another user's process keeps its own.
     func resetPeak() {
-        try? Files.write(Array("5".utf8), to: "/proc/\(self.pid)/clear_refs")
+        for pid in self.processes { try? Files.write(Array("5".utf8), to: "/proc/\(pid)/clear_refs") }
     }
 
     /// The process's share of memory, shared pages divided among those who share them, in bytes.
     func proportionalBytes() -> Int {
-        self.field("Pss", of: "smaps_rollup")
+        self.sum("Pss", of: "smaps_rollup")
     }
 
     /// User and system time so far.
-    func processorTime() -> Duration {
+    func processorTime() -> Duration { self.meters.reduce(.zero) { $0 + $1.ownProcessorTime() } }
+
+    private func ownProcessorTime() -> Duration {
         guard let text = self.read("stat"), let end = text.lastIndex(of: ")") else { return .zero }
         let fields = text[end...].split(separator: " ")
         // Fields 14 and 15, in clock ticks; the cut begins with field 2's closing bracket.
@@ -79,6 +100,8 @@ struct ProcessMeter {
     private func read(_ file: String) -> String? {
         Files.line("/proc/\(self.pid)/\(file)")
     }
+
+    private func sum(_ name: String, of file: String) -> Int { self.meters.reduce(0) { $0 + $1.field(name, of: file) } }
 
     /// A line `Name:  123 kB`, in bytes; 0 when the process is gone.
     private func field(_ name: String, of file: String) -> Int {

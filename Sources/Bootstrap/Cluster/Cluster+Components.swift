@@ -9,15 +9,22 @@ internal import Logging
 internal import Scheduler
 
 extension Cluster {
-    /// The components other than the store and the API server, by name.
-    var components: [NodeComponents.Component] {
+    /// The components of the controllers' process, by name.
+    var controllers: [NodeComponents.Component] {
         var components: [NodeComponents.Component] = [
             ("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler),
+        ]
+        if self.options.hasIngress { components.append(("ingress-controller", self.runIngressController)) }
+        return components
+    }
+
+    /// The components beside the store and the API server in their process, by name.
+    var upkeep: [NodeComponents.Component] {
+        var components: [NodeComponents.Component] = [
             ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
             ("upkeep", self.keepRestored),
         ]
         if self.options.endpoint != nil { components.append(("membership", self.keepMembership)) }
-        if self.options.hasIngress { components.append(("ingress-controller", self.runIngressController)) }
         if let schedule = self.options.backupSchedule {
             let (options, logger) = (self.options, self.logger.of("backup"))
             components.append(("backup", { try await schedule.run(of: options, clock: self.clock, logger: logger) }))
@@ -27,10 +34,9 @@ extension Cluster {
 
     var node: NodeComponents {
         let registration = NodeRegistration(options: self.options, client: self.ownClient, logger: self.logger) {
-            let generation = (try? SharedKeys.generation(in: self.layout.pki)) ?? 0
-            return [
+            [
                 KeyRotation.bundleAnnotation: HashName.sha256(self.identity.authority.certificatePEM),
-                KeyRotation.generationAnnotation: "\(generation)",
+                KeyRotation.generationAnnotation: "\(self.identity.generationInForce)",
             ]
         }
         return NodeComponents(
@@ -84,11 +90,7 @@ extension Cluster {
         configuration.signingAuthority = self.identity.authority
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
         if self.options.endpoint != nil {
-            let server = ClusterCertificate.apiServer.profile(self.options)
-            let approver = KubeletServingApprover(
-                reservedNames: Set(server.dnsNames + server.ipAddresses),
-                reservedRanges: self.options.podRanges + self.options.serviceRanges
-            )
+            let approver = KubeletServingApprover(reserved: self.options.reservedNames)
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
         configuration.additionalControllers.append(BalancerAddressController(self.options.balancerSupply))
@@ -99,7 +101,8 @@ extension Cluster {
 
     private func runIngressController() async throws {
         let (ports, logger) = (self.options.ingressPorts, self.logger.of("ingress-controller"))
-        var controller = IngressController(ports: ports, client: self.ownClient, clock: self.clock, logger: logger)
+        let client = try self.client(.ingressController)
+        var controller = IngressController(ports: ports, client: client, clock: self.clock, logger: logger)
         controller.leaderElectionIdentity = self.candidate
         try await Self.campaign(logger) { try await controller.run(seed: .random(in: 0...UInt64.max)) }
     }

@@ -7,7 +7,7 @@ internal import Logging
 internal import Store
 internal import Transport
 
-/// The control plane and its node in this process.
+/// The part of a control plane and its node that runs in this process: see `ProcessRole`.
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
 final class Cluster: Sendable {
@@ -17,33 +17,44 @@ final class Cluster: Sendable {
     let console: Console
     let logger: Logger
     let clock = CoalescingClock.system
+    let process: NodeProcess
     let supervisor: Supervisor
     let store = EmbeddedStore()
     /// For what the cluster does by itself, told from people in the audit log.
     let ownClient: KubernetesClient
 
-    /// Prepares keys, certificates and the kubeconfig.
-    init(_ options: ClusterOptions, supervisor: Supervisor, console: Console, logger: Logger) async throws {
+    /// Prepares keys, certificates and the kubeconfig in the API server's process. The others wait for its keys.
+    init(_ options: ClusterOptions, in process: NodeProcess, supervisor: Supervisor) async throws {
+        let (console, logger) = (process.console, process.logger)
         self.options = options
+        self.process = process
         self.supervisor = supervisor
         self.layout = ClusterLayout(options)
         self.console = console
         self.logger = logger
-        try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: options.hasIPv6)
-        try SharedKeys.finishWriting(in: self.layout.pki)
-        let now = self.clock.now()
-        self.identity = try await console.step("certificates") {
-            let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
-            try identity.writeKubeconfig()
-            return identity
+        if process.role == .api {
+            try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: options.hasIPv6)
+            try SharedKeys.finishWriting(in: self.layout.pki)
+            let now = self.clock.now()
+            self.identity = try await console.step("certificates") {
+                let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
+                try identity.writeKubeconfig()
+                return identity
+            }
+            process.board.keys.write(self.identity.keys)
+        } else {
+            try await process.board.wait(on: self.clock) { !$0.keys.read().isEmpty }
+            let (keys, now) = (process.board.keys.read(), self.clock.now())
+            self.identity = try await ClusterIdentity.following(keys, options: options, now: now, logger: logger)
         }
         self.ownClient = try KubernetesClient(self.identity.clientConfiguration(.upkeep), logger: logger)
     }
 
-    /// Runs the cluster until cancelled; calls `didBecomeReady` once it serves. What ends before that is thrown.
-    /// Whatever ends later starts anew, and the others go on meanwhile.
+    /// Runs the components of this process until cancelled; calls `didBecomeReady` once they serve. What ends during
+    /// the node's start is thrown. Whatever ends later starts anew, and the others go on meanwhile.
     /// - Throws: `AuthorityRotated` when the cluster has to be made anew.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
+        guard self.process.role == .api else { return try await self.runClients(didBecomeReady: didBecomeReady) }
         try await PodBridge(options: self.options).ensure()
         let (served, serves) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -57,11 +68,36 @@ final class Cluster: Sendable {
             await self.installSnapshotDefinitions()
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
-            for (name, run) in self.components { group.addTask { try await self.supervise(name, run) } }
+            for (name, run) in self.upkeep { group.addTask { try await self.supervise(name, run) } }
             if self.options.endpoint != nil { group.addTask { try await self.followSharedKeys() } }
-            group.addTask {
-                try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) {
-                    try await self.node.run(didBecomeReady: $0)
+            try await didBecomeReady()
+            for try await _ in group {}
+        }
+    }
+
+    /// Runs the controllers or the node, from the moment when the API server first serves.
+    private func runClients(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
+        try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("certificate renewal") { await CertificateRenewal(self.identity).run(clock: self.clock) }
+            group.addPart("CA rotation") {
+                let interval =
+                    self.options.endpoint == nil ? NodeComponents.upkeepInterval : NodeComponents.followInterval
+                let keys = self.identity.keys
+                while self.process.board.keys.read() == keys { try await self.clock.tick(every: interval) }
+                throw AuthorityRotated()
+            }
+            if self.process.role == .node {
+                group.addTask {
+                    try await self.supervisor.runNode(logger: self.logger, didBecomeReady: didBecomeReady) {
+                        try await self.node.run(didBecomeReady: $0)
+                    }
+                }
+            } else {
+                for (name, run) in self.controllers { group.addTask { try await self.supervise(name, run) } }
+                group.addPart("quarantine") {
+                    let host = self.options.nodeName
+                    await Quarantine.current.report(through: self.ownClient, host: host, logger: self.logger)
                 }
             }
             for try await _ in group {}
@@ -74,11 +110,9 @@ final class Cluster: Sendable {
     }
 
     private func serve(_ member: StoreMember, _ didBegin: @Sendable () -> Void) async throws {
-        let server = try APIServer(
-            configuration: self.apiServerConfiguration(),
-            store: member,
-            logger: self.logger.of("apiserver")
-        )
+        var configuration = self.apiServerConfiguration()
+        configuration.shouldWithdraw = { FullDiskWatch(options: self.options, member: member).isFull }
+        let server = try APIServer(configuration: configuration, store: member, logger: self.logger.of("apiserver"))
         try await withThrowingTaskGroup(of: Void.self) { group in
             try await self.console.step("API server") {
                 try await server.bind()
@@ -132,7 +166,7 @@ final class Cluster: Sendable {
         configuration.clock = self.clock
         configuration.runsControlLoops = true
         configuration.sharesStore = self.options.endpoint != nil
-        configuration.componentHealth = { self.supervisor.health }
+        configuration.componentHealth = { self.process.board.health(now: self.clock.steady()) }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)
         configuration.kubeletClient = kubelets

@@ -54,6 +54,8 @@ package struct ClusterLayout: Hashable, Sendable {
     package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
     /// The logs of pods.
     package var podLogs: String { "\(self.dataDirectory)/logs" }
+    /// The crash reports.
+    var crashes: String { "\(self.dataDirectory)/crashes" }
     /// The API server's audit log.
     package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
 }

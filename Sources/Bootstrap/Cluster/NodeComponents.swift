@@ -1,3 +1,4 @@
+internal import APIServer
 internal import Core
 internal import DNS
 internal import DNSMessages
@@ -54,6 +55,10 @@ struct NodeComponents: Sendable {
             group.addTask {
                 try await self.console.step("node") { try await readiness.wait(after: last) }
                 didBecomeReady()
+            }
+            group.addPart("quarantine") {
+                let (client, host) = (self.registration.client, self.options.nodeName)
+                await Quarantine.current.report(through: client, host: host, logger: self.logger)
             }
             group.addPart("network configuration") {
                 while true {
@@ -150,6 +155,7 @@ struct NodeComponents: Sendable {
         try await PolicyEnforcer(
             compiler: compiler,
             attachments: attachments,
+            pods: APIServer.podAddresses,
             client: try self.client(.proxy),
             clock: self.clock,
             logger: self.logger.of("network-policy")

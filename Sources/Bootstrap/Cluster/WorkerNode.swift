@@ -10,10 +10,10 @@ internal import Wire
 /// through the node's `APIServerBalancer`.
 struct WorkerNode: Sendable {
     let options: ClusterOptions
+    let supervisor: Supervisor
     let console: Console
     let logger: Logger
     private let clock = CoalescingClock.system
-    private let supervisor = Supervisor()
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
     private var identity: WorkerIdentity { WorkerIdentity(options: self.options, logger: self.logger) }

@@ -19,4 +19,18 @@ package struct MartletCommand: AsyncParsableCommand {
 
     /// Made by the argument parser.
     package init() {}
+
+    /// Runs the command line and exits. `martlet up` is begun before the process has a second thread.
+    package static func start() -> Never {
+        guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
+            AsyncMain.run { await Self.main() }
+        }
+        do {
+            var command = try Self.parseAsRoot()
+            try command.run()
+        } catch {
+            Self.exit(withError: error)
+        }
+        Self.exit()
+    }
 }

@@ -2,10 +2,9 @@ internal import ArgumentParser
 internal import Core
 internal import Linux
 internal import Logging
-internal import Transport
 
-/// `martlet up`: a whole cluster on this machine.
-struct UpCommand: AsyncParsableCommand {
+/// `martlet up`: a whole cluster on this machine. It is synchronous, since its process forks: see `ForkedProcess`.
+struct UpCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "up",
         abstract: "Run a whole cluster on this machine.",
@@ -53,11 +52,11 @@ struct UpCommand: AsyncParsableCommand {
         if self.sample, self.worker { throw ValidationError("--sample needs the control plane's machine") }
     }
 
-    func run() async throws {
+    func run() throws {
         try HostRequirements.check()
         let saved = SavedFlags(dataDirectory: self.cluster.dataDir).arguments
         // Of a flag that is given twice, the last counts.
-        try await (saved.isEmpty ? self : Self.parse(saved + CommandLine.arguments.dropFirst(2))).start()
+        try (saved.isEmpty ? self : Self.parse(saved + CommandLine.arguments.dropFirst(2))).start()
     }
 
     /// The flags that describe the node as one value, checked.
@@ -75,42 +74,45 @@ struct UpCommand: AsyncParsableCommand {
         return options
     }
 
-    private func start() async throws {
+    private func start() throws {
         let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
         let lock = try self.lockDescriptor.map {
             try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
         }
+        let listener = try self.listenerDescriptor.map {
+            try Descriptor(inherited: $0, flag: "--listener-descriptor").duplicate()
+        }
         var options = try self.options()
         options.forcesNewCluster = self.forceNewCluster
-        if let number = self.listenerDescriptor {
-            let listener = try Descriptor(inherited: number, flag: "--listener-descriptor").duplicate()
-            InheritedListeners.add(descriptor: listener, port: options.securePort)
-            options.inheritsListener = true
+        options.inheritsListener = listener != nil
+        let (console, logger, hasSample) = (Console(), self.logging.logger(), self.sample)
+        if let local = LocalCluster(options) {
+            AsyncMain.run { try await local.start(console: console, withSample: hasSample) }
         }
-        let console = Console()
-        if let local = LocalCluster(options) { return try await local.start(console: console, withSample: self.sample) }
-        let logger = self.logging.logger()
         let layout = ClusterLayout(options)
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
-        let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
-        if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
-            console.line(running.summary)
-        } else {
-            try await Preflight(options: options).checkAndClaim()
-            guard self.detach else {
-                return try await ForegroundCluster(
-                    options: options,
-                    console: console,
-                    logger: logger,
-                    report: report,
-                    lock: lock
-                ).run()
+        let prepare: @Sendable () async throws -> Void = { [options, detach] in
+            let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
+            if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
+                console.line(running.summary)
+            } else {
+                try await Preflight(options: options).checkAndClaim()
+                guard detach else { return }
+                let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
+                try await BackgroundProcess(layout: layout, console: console).start(arguments)
             }
-            let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
-            try await BackgroundProcess(layout: layout, console: console).start(arguments)
+            if hasSample { try await SampleWorkload(options: options, console: console, logger: logger).run() }
         }
-        if self.sample {
-            try await SampleWorkload(options: options, console: console, logger: logger).run()
-        }
+        if self.detach { AsyncMain.run(prepare) }
+        try ForkedProcess.run(prepare)
+        if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
+        try ForegroundCluster(
+            options: options,
+            console: console,
+            logger: logger,
+            report: report,
+            lock: lock,
+            listener: listener
+        ).run()
     }
 }

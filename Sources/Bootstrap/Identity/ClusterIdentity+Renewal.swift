@@ -18,7 +18,7 @@ extension ClusterIdentity {
                 notices.append("\(error)")
             }
         }
-        for authority in ClusterAuthority.allCases {
+        for authority in ClusterAuthority.allCases where self.keepsFiles {
             attempt { try authority.tend(self.authority(authority), in: directory, now: now, logger: self.logger) }
         }
         for certificate in ClusterCertificate.allCases {
@@ -29,7 +29,7 @@ extension ClusterIdentity {
             }
         }
         attempt {
-            try self.writeKubeconfig()
+            if self.keepsFiles { try self.writeKubeconfig() }
             return nil
         }
         return notices
@@ -73,6 +73,7 @@ extension ClusterIdentity {
         if let saved, flaw == nil { return saved }
         let kept = authority.flaw(of: inUse, for: profile, at: now) == nil ? inUse : nil
         let pair = try kept ?? authority.issue(profile, now: now)
+        guard self.keepsFiles else { return pair }
         do {
             try pair.write(certificatePath: "\(path).crt", keyPath: "\(path).key")
             guard let flaw, saved != nil || inUse != nil else { return pair }

@@ -17,8 +17,12 @@ package struct ClusterIdentity: Sendable {
     package let serviceAccountKey: ServiceAccountKey
     let options: ClusterOptions
     let logger: Logger
+    /// False in a process that only reads `pki/`, because another one keeps it.
+    private(set) var keepsFiles = true
     /// In the order of `ClusterCertificate.allCases`.
     private var certificates: [RenewableCertificate] = []
+    /// The generation and the texts of the shared keys when they were loaded.
+    private var loaded: (generation: Int, texts: [String?]) = (0, [])
 
     /// Loads what is there, and makes what is missing or flawed.
     package static func prepare(
@@ -39,15 +43,67 @@ package struct ClusterIdentity: Sendable {
             options: options,
             logger: logger
         )
-        identity.certificates = try ClusterCertificate.allCases.map { certificate in
-            RenewableCertificate(try identity.pair(certificate, inUse: nil, now: now))
-        }
+        try identity.loadCertificates(now: now)
+        identity.loaded = (try SharedKeys.generation(in: directory), try SharedKeys.textsReadAtStart(in: directory))
         return identity
+    }
+
+    /// The authorities, the service account key and the shared keys that they were loaded from, as texts for the
+    /// node's other processes.
+    var keys: [String] {
+        let authorities = [self.authority, self.storeAuthority, self.frontProxyAuthority]
+        var texts: [String] = authorities.flatMap { [$0.certificatePEM, $0.privateKeyPEM] }
+        texts += [self.serviceAccountKey.privateKeyPEM, "\(self.loaded.generation)"]
+        return texts + self.loaded.texts.map { $0 ?? "" }
+    }
+
+    /// The identity with another process's `keys`. It never writes a file: where a certificate on disk is missing or
+    /// flawed, it issues one for its own use.
+    static func following(
+        _ keys: [String],
+        options: ClusterOptions,
+        now: Instant,
+        logger: Logger
+    ) async throws -> ClusterIdentity {
+        guard keys.count >= 8, let generation = Int(keys[7]) else {
+            throw BootstrapError(.file, "the CA bundles are larger than 1 MiB")
+        }
+        var identity = try ClusterIdentity(
+            authority: CertificateAuthority(certificatePEM: keys[0], privateKeyPEM: keys[1]),
+            storeAuthority: CertificateAuthority(certificatePEM: keys[2], privateKeyPEM: keys[3]),
+            frontProxyAuthority: CertificateAuthority(certificatePEM: keys[4], privateKeyPEM: keys[5]),
+            serviceAccountKey: await ServiceAccountKey(privateKeyPEM: keys[6]),
+            options: options,
+            logger: logger,
+            keepsFiles: false
+        )
+        try identity.loadCertificates(now: now)
+        identity.loaded = (generation, keys.dropFirst(8).map { $0.isEmpty ? nil : $0 })
+        return identity
+    }
+
+    private mutating func loadCertificates(now: Instant) throws {
+        self.certificates = try ClusterCertificate.allCases.map { certificate in
+            RenewableCertificate(try self.pair(certificate, inUse: nil, now: now))
+        }
     }
 
     /// A certificate with its key; renewed while the cluster runs.
     package func certificate(_ certificate: ClusterCertificate) -> RenewableCertificate {
         self.certificates[certificate.rawValue]
+    }
+
+    /// True unless `pki/` holds other CAs or service account keys than those in use.
+    func isUpToDate() throws -> Bool {
+        try SharedKeys.textsReadAtStart(in: ClusterLayout(self.options).pki) == self.loaded.texts
+    }
+
+    /// The generation of the shared keys in use. One that needs a new start counts only after it.
+    var generationInForce: Int {
+        guard let written = try? SharedKeys.generation(in: ClusterLayout(self.options).pki),
+            written != self.loaded.generation, (try? self.isUpToDate()) == true
+        else { return self.loaded.generation }
+        return written
     }
 
     func authority(_ authority: ClusterAuthority) -> CertificateAuthority {
@@ -59,7 +115,17 @@ package struct ClusterIdentity: Sendable {
     }
 
     private static func serviceAccountKey(_ path: String) async throws -> ServiceAccountKey {
-        if let pem = try KeyFile.read("\(path).key") { return try await ServiceAccountKey(privateKeyPEM: pem) }
+        if let pem = try KeyFile.read("\(path).key") {
+            let paths = [SharedKeys.nextAccountKeyName, SharedKeys.previousAccountKeyName]
+                .map { "\(Files.parent(path))/\($0)" }.filter(Files.exists)
+            let others = try paths.compactMap { try KeyFile.read($0) }
+            do {
+                return try await ServiceAccountKey(privateKeyPEM: pem, verification: [pem] + others)
+            } catch {
+                let files = (["\(path).key"] + paths).joined(separator: " or ")
+                throw BootstrapError(.file, "\(files): \(error). Copy it from a backup or another control plane")
+            }
+        }
         let key = try await ServiceAccountKey()
         try KeyFile.write(key.privateKeyPEM, to: "\(path).key", mode: 0o600)
         try KeyFile.write(key.publicKeyPEM, to: "\(path).pub", mode: 0o644)

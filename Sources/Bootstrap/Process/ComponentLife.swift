@@ -6,9 +6,14 @@ struct ComponentLife {
     static let steadyTime = Duration.seconds(10)
     private static let pause = (first: Duration.milliseconds(500), last: Duration.seconds(30))
 
-    private var startedAt: Instant?
-    private var lastFailure: String?
+    private(set) var startedAt: Instant?
+    private(set) var lastFailure: String?
     private var nextPause = Self.pause.first
+
+    init(startedAt: Instant? = nil, lastFailure: String? = nil) {
+        self.startedAt = startedAt
+        self.lastFailure = lastFailure
+    }
 
     mutating func started(now: Instant) {
         self.startedAt = now

@@ -2,8 +2,9 @@ internal import Core
 internal import Glibc
 internal import Linux
 internal import Logging
+internal import Transport
 
-/// Runs a cluster in this process until it is told to end.
+/// Runs a node until it is told to end: this process supervises, and forks one process for each `ProcessRole`.
 struct ForegroundCluster {
     let options: ClusterOptions
     let console: Console
@@ -12,75 +13,48 @@ struct ForegroundCluster {
     let report: Descriptor?
     /// The lock that the starting command has handed on, if any.
     let lock: ProcessLock?
+    /// The API server's socket that an upgrade has handed on, if any; it is closed here.
+    let listener: Int32?
 
-    func run() async throws {
-        let layout = ClusterLayout(self.options)
-        try await (self.lock ?? ProcessLock(path: layout.pidFile)).holding { try await self.serve(layout) }
+    func run() throws {
+        // The forked processes share the lock, so that the node counts as running until the last of them has ended.
+        let lock = try self.lock ?? ProcessLock(path: ClusterLayout(self.options).pidFile)
+        try withExtendedLifetime(lock) { try self.supervise() }
     }
 
-    private func serve(_ layout: ClusterLayout) async throws {
-        OOMProtection.apply()
+    private func supervise() throws {
+        OOMProtection.apply(score: ProcessRole.api.oomScore)
         SystemCgroup.join(self.options.systemCgroupName)
-        let isWorker = self.options.isWorker
-        let role = isWorker ? "worker" : self.options.endpoint == nil ? "cluster" : "control plane"
+        let role = self.options.isWorker ? "worker" : self.options.endpoint == nil ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
-        let next =
-            isWorker
-            ? "`kubectl get nodes` on the control plane shows this node"
-            : "export KUBECONFIG=\(self.options.kubeconfigPath)"
-        try await ComponentRun.untilSignalled {
-            try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addPart("log rotation") {
-                    try await LogRotation(path: layout.logFile).run(clock: CoalescingClock.system)
-                }
-                group.addPart("cluster") {
-                    try await self.runNode {
-                        self.console.line("Ready after \(self.console.elapsed): \(next)")
-                        if self.options.hasExternalNetwork {
-                            self.console.line(
-                                "The Node is NotReady until a CNI provider has configured /etc/cni/net.d."
-                            )
-                        }
-                        if let report = self.report { ReadyReport.send(to: report) }
-                    }
-                }
-                try await group.next()
-            }
+        let board = try ProcessBoard()
+        // Made before the forks, so that the ticks of all processes fall on the same moments.
+        let clock = CoalescingClock.system
+        var (options, listener) = (self.options, self.listener)
+        try ProcessSupervisor(options, board: board, logger: self.logger).run { role in
+            if let listener { InheritedListeners.add(descriptor: listener, port: options.securePort) }
+            let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
+            AsyncMain.run { [options] in try await process.run(options, clock: clock) }
+        } didFork: { _ in
+            // Both are for the first API server alone, which is forked first.
+            if let number = listener.take() { close(number) }
+            options.forcesNewCluster = false
+        } didBecomeReady: {
+            self.announceReadiness()
         }
         self.console.line("Stopped. Containers go on running; `martlet stop --all` stops them.")
     }
 
-    private func runNode(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        if self.options.isWorker {
-            let worker = WorkerNode(options: self.options, console: self.console, logger: self.logger)
-            return try await worker.run(didBecomeReady: didBecomeReady)
+    private func announceReadiness() {
+        let next =
+            self.options.isWorker
+            ? "`kubectl get nodes` on the control plane shows this node"
+            : "export KUBECONFIG=\(self.options.kubeconfigPath)"
+        self.console.line("Ready after \(self.console.elapsed): \(next)")
+        if self.options.hasExternalNetwork {
+            self.console.line("The Node is NotReady until a CNI provider has configured /etc/cni/net.d.")
         }
-        var options = self.options
-        let supervisor = Supervisor()
-        while true {
-            do {
-                return try await Cluster(options, supervisor: supervisor, console: self.console, logger: self.logger)
-                    .run(didBecomeReady: didBecomeReady)
-            } catch is AuthorityRotated {
-                self.logger.notice("restarting with the rotated CA")
-                options.forcesNewCluster = false
-            }
-        }
-    }
-}
-
-extension ForegroundCluster {
-    /// Lowers `oom_score_adj`, so that the OOM killer takes pods before the components that run them.
-    enum OOMProtection {
-        /// As Kubernetes' kubelet and kube-proxy give themselves (`--oom-score-adj`). Containers have scores of their
-        /// own.
-        private static let score = "-999"
-
-        /// Takes effect for this process, and for what it starts. Where the kernel does not allow it, all stays as it
-        /// is.
-        static func apply() {
-            try? Files.write(Array(Self.score.utf8), to: "/proc/self/oom_score_adj")
-        }
+        if let report = self.report { ReadyReport.send(to: report) }
     }
 }
 

@@ -3,10 +3,10 @@ internal import Glibc
 internal import Linux
 
 /// Keeps the log of a cluster in the background small: what has grown too large is set aside as `martlet.log.1`, in the
-/// place of what was there.
+/// place of what was there. The supervisor does that, and the other processes follow it to the new file.
 struct LogRotation: Sendable {
     static let mode: mode_t = 0o640
-    private static let interval = Duration.seconds(5)
+    static let interval = Duration.seconds(5)
 
     let path: String
     /// As much as the kubelet lets a container's log have.
@@ -14,23 +14,34 @@ struct LogRotation: Sendable {
     /// The descriptors through which the process writes its log.
     var outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]
 
-    /// Looks after the log until cancelled.
-    func run(clock: any WallClock) async throws {
+    /// Follows the rotations of another process until cancelled.
+    func follow(clock: any WallClock) async throws {
         while true {
             try await clock.tick(every: Self.interval)
             // On a full disk it is tried again.
-            try? self.rotateIfLarge()
+            try? self.reopenIfRotated()
         }
     }
 
     /// Begins a new file where the log is too large. Does nothing where the process writes elsewhere.
     func rotateIfLarge() throws {
-        var status = stat()
-        guard let output = self.outputs.first, fstat(output, &status) == 0, status.st_size > self.sizeBytesMax,
-            let log = Files.identity(of: self.path), log == (UInt64(status.st_dev), UInt64(status.st_ino))
-        else { return }
-        try Files.rename(self.path, to: self.path + ".1")
+        if self.outputSize(at: self.path) ?? 0 > self.sizeBytesMax { try Files.rename(self.path, to: self.path + ".1") }
+        try self.reopenIfRotated()
+    }
+
+    /// Goes on in the new file if the one that this process writes to has been set aside.
+    func reopenIfRotated() throws {
+        guard self.outputSize(at: self.path + ".1") != nil else { return }
         let fresh = try Descriptor(path: self.path, [.writeOnly, .create, .append], mode: Self.mode)
         for output in self.outputs { _ = dup2(fresh.number, output) }
+    }
+
+    /// The size of the file that the process writes to; nil unless that file is at `path`.
+    private func outputSize(at path: String) -> Int64? {
+        var status = stat()
+        guard let output = self.outputs.first, fstat(output, &status) == 0, let log = Files.identity(of: path),
+            log == (UInt64(status.st_dev), UInt64(status.st_ino))
+        else { return nil }
+        return Int64(status.st_size)
     }
 }

@@ -9,7 +9,7 @@ internal import Linux
 /// from its first moment, also when the command is killed.
 struct ProcessLock {
     /// The grace period for a holder to exit on its own: longer than its servers wait for their clients.
-    private static let endTime = Duration.seconds(15)
+    static let endTime = Duration.seconds(15)
 
     /// The open file. The lock lasts as long as any process has it.
     let descriptor: Descriptor

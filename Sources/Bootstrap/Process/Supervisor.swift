@@ -14,11 +14,20 @@ final class Supervisor: Sendable {
     }
 
     private let clock: any WallClock
+    private let process: (board: ProcessBoard, role: ProcessRole)?
     private let state: Mutex<State>
 
-    /// - Parameter startTime: how long the start takes; nil: until `didStart()`.
-    init(startTime: Duration? = nil, clock: any WallClock = SystemWallClock()) {
+    /// - Parameters:
+    ///   - startTime: how long the start takes; nil: until `didStart()`.
+    ///   - process: the place where a node's other processes see the components' health. The start is then over with
+    ///     that of the whole node, at the latest.
+    init(
+        startTime: Duration? = nil,
+        sharing process: (board: ProcessBoard, role: ProcessRole)? = nil,
+        clock: any WallClock = SystemWallClock()
+    ) {
         self.clock = clock
+        self.process = process
         self.state = Mutex(State(startEnds: startTime.map { clock.steady() + $0 }))
     }
 
@@ -63,19 +72,17 @@ final class Supervisor: Sendable {
         }
     }
 
-    /// Every component, by name, with why it is not well.
-    var health: [(name: String, failure: String?)] {
-        self.state.withLock { state in
-            state.lives.sorted { $0.key < $1.key }.map { ($0.key, $0.value.failure(now: self.clock.steady())) }
-        }
-    }
-
     private var isStarting: Bool {
-        self.state.withLock { state in state.startEnds.map { self.clock.steady() < $0 } ?? true }
+        guard self.process?.board.supervisor.hasStarted != true else { return false }
+        return self.state.withLock { state in state.startEnds.map { self.clock.steady() < $0 } ?? true }
     }
 
     private func change<Result>(_ name: String, _ edit: (inout ComponentLife) -> Result) -> Result {
-        self.state.withLock { edit(&$0.lives[name, default: ComponentLife()]) }
+        self.state.withLock { state in
+            let result = edit(&state.lives[name, default: ComponentLife()])
+            if let process = self.process { process.board[process.role].publish(state.lives) }
+            return result
+        }
     }
 
     private static func cause(ofEndOf name: String, _ body: () async throws -> Void) async -> any Error {

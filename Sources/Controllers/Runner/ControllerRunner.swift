@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Synchronization
+internal import Wire
 
 /// Runs one controller: queues its work, carries out its writes, records its events, and tries again what failed.
 ///
@@ -14,6 +15,8 @@ final class ControllerRunner<C: Controller>: Sendable {
     private static var sleepMax: Duration { .seconds(60) }
 
     private let controller: C
+    /// The resource of the first watch, whose objects an `ObjectKey` stands for.
+    private let resource: GroupVersionResource?
     private let informers: SharedInformers
     private let executor: WriteExecutor
     private let recorder: EventRecorder
@@ -40,9 +43,13 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.provider = provider
         self.clock = clock
         self.logger = logger
-        for watch in controller.watches {
+        let watches = controller.watches
+        self.resource = watches.first?.resource
+        for watch in watches {
             let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
-                let keys = self.informers.withWorld { watch.keys(resource, change, $0) }
+                guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
+                guard change.new == nil || !work.isSkipped else { return }
+                let keys = self.informers.withWorld { world in work.run { watch.keys(resource, change, world) } }
                 self.enqueue(keys)
             }
             guard let resource = watch.resource else {
@@ -109,15 +116,40 @@ final class ControllerRunner<C: Controller>: Sendable {
     /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
     func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
         let controller = self.controller
-        var decision = controller.withTurn { self.informers.withWorld { controller.reconcile(key, $0, now: now) } }
+        var work = GuardedWork(C.name, key: "")
+        var decision = controller.withTurn {
+            self.informers.withWorld { world in
+                work = self.guardedWork(on: key, in: world)
+                guard !work.isSkipped else {
+                    var skip = Reconciliation()
+                    skip.requeue(at: now + Quarantine.retryInterval)
+                    return skip
+                }
+                return work.run {
+                    work.passFailPoint()
+                    return controller.reconcile(key, world, now: now)
+                }
+            }
+        }
         while let inquiry = decision.inquiry {
             self.report(decision, on: key)
-            decision = await self.answer(inquiry)
+            decision = await self.answer(inquiry, as: work)
         }
         return decision
     }
 
-    private func answer(_ inquiry: Inquiry) async -> Reconciliation {
+    private func guardedWork(on key: C.Key, in world: borrowing World) -> GuardedWork {
+        let subject: (resource: GroupVersionResource, key: ObjectKey)? =
+            if let key = key as? ObjectKey { self.resource.map { ($0, key) } } else {
+                (key as? any ResourceKey)?.subject
+            }
+        guard let subject, let object = world[subject.resource][subject.key] else {
+            return GuardedWork(C.name, key: "\(key)")
+        }
+        return GuardedWork(C.name, on: object)
+    }
+
+    private func answer(_ inquiry: Inquiry, as work: GuardedWork) async -> Reconciliation {
         switch inquiry {
         case .api(let requests, let decide):
             var answers: [Inquiry.Answer] = []
@@ -128,13 +160,13 @@ final class ControllerRunner<C: Controller>: Sendable {
                     answers.append(.failure(error))
                 }
             }
-            return decide(answers)
+            return work.run { decide(answers) }
         case .provider(let calls, let decide):
             // A call that was cancelled says nothing of the provider.
             guard let answers = await self.provider?.answers(to: calls), !Task.isCancelled else {
                 return Reconciliation()
             }
-            return decide(answers)
+            return work.run { decide(answers) }
         }
     }
 

@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Logging
 internal import Wire
 
@@ -23,7 +24,7 @@ struct PodAdmission: Sendable {
         guard pod.status.startTime == nil else { return nil }
         do {
             guard let node = try await self.cluster.node(self.context.node.name) else { return nil }
-            return NodeFit(node: node, others: others).refusal(of: pod)
+            return GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
         } catch {
             // A static pod may be the API server itself.
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])

@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Logging
 internal import Synchronization
 internal import Wire
@@ -17,6 +18,8 @@ final class PodManager: Sendable {
     private let tools: PodTools
     private let admission: PodAdmission
     private let runners = Mutex<[String: PodRunner]>([:])
+    /// The pods in `Quarantine`, by UID. Their containers are left as they are until the pod changes or is deleted.
+    private let skipped = Mutex<[String: CoreV1.Pod]>([:])
     private let requests: AsyncStream<Request>
     private let door: AsyncStream<Request>.Continuation
     /// Told after a pod came, changed or went, so that what it refers to can be watched.
@@ -37,7 +40,7 @@ final class PodManager: Sendable {
             // Pods with the resources that they were granted, which they themselves may not know yet.
             var resized: [String: CoreV1.Pod] = [:]
             for await request in self.requests {
-                present.removeAll { !self.knows(uid: $0.uid) || !$0.takesRoom }
+                present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
                 resized = resized.filter { uid, _ in present.contains { $0.uid == uid } }
                 func others(than runner: PodRunner) -> [CoreV1.Pod] {
                     present.filter { $0 !== runner }.map { resized[$0.uid] ?? $0.pod }
@@ -48,6 +51,7 @@ final class PodManager: Sendable {
                     if refusal == nil { present.append(runner) }
                     group.addTask {
                         await runner.run(refusal: refusal)
+                        await self.deleteIfSkipped(uid: runner.uid)
                         if !Task.isCancelled { self.forget(runner) }
                     }
                 case .resize(let runner, let pod):
@@ -62,7 +66,22 @@ final class PodManager: Sendable {
 
     /// A pod is to run as it is described, or its description changed.
     func update(_ pod: CoreV1.Pod) {
-        self.references?.require(ReferencedObjects.all(of: pod.spec), for: pod.metadata)
+        let (uid, isDeleted) = (pod.metadata.uid, pod.metadata.deletionTimestamp != nil)
+        // The deletion of a skipped pod is no reason to read its spec again.
+        let staysSkipped = isDeleted && self.skipped.withLock { $0[uid] != nil }
+        guard staysSkipped || (!self.hasRunner(uid: uid) && GuardedWork(pod: pod).isSkipped) else {
+            // In this order, or the pod could be taken for an orphan in between.
+            self.deliver(pod)
+            return self.skipped.withLock { $0[uid] = nil }
+        }
+        self.skipped.withLock { $0[uid] = pod }
+        if isDeleted { self.tearDown(pod.withoutSpec) }
+    }
+
+    /// Gives a pod to its runner, which is made if there is none.
+    private func deliver(_ pod: CoreV1.Pod) {
+        let references = GuardedWork(pod: pod).run { ReferencedObjects.all(of: pod.spec) }
+        self.references?.require(references, for: pod.metadata)
         let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
             if let runner = runners[pod.metadata.uid] { return (runner, false) }
             let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.resize($0, $1)) }
@@ -80,6 +99,7 @@ final class PodManager: Sendable {
 
     /// A pod's object is gone.
     func remove(uid: String) {
+        if let pod = self.skipped.withLock({ $0.removeValue(forKey: uid) }) { self.tearDown(pod.withoutSpec) }
         self.runners.withLock { $0[uid] }?.send(.removed)
     }
 
@@ -110,6 +130,9 @@ final class PodManager: Sendable {
         }
     }
 
+    /// The pods that have no runner because they are in `Quarantine`.
+    var skippedPods: [CoreV1.Pod] { self.skipped.withLock { Array($0.values) } }
+
     /// Finds a pod by its name.
     func pod(namespace: String, name: String) -> CoreV1.Pod? {
         self.pods.last { $0.metadata.namespace == namespace && $0.metadata.name == name }
@@ -123,7 +146,10 @@ final class PodManager: Sendable {
         self.runners.withLock { $0[uid] }?.shared.volumePlaces.withLock { $0 } ?? [:]
     }
 
-    func knows(uid: String) -> Bool { self.runners.withLock { $0[uid] != nil } }
+    /// True if the pod belongs on this node, so that what it has there must not be cleaned up.
+    func knows(uid: String) -> Bool { self.hasRunner(uid: uid) || self.skipped.withLock { $0[uid] != nil } }
+
+    private func hasRunner(uid: String) -> Bool { self.runners.withLock { $0[uid] != nil } }
 
     /// Ends a pod that only the runtime knows: it was deleted while no kubelet ran.
     func removeOrphan(_ pod: CoreV1.Pod) {
@@ -132,8 +158,29 @@ final class PodManager: Sendable {
             "removing orphaned pod",
             metadata: [LogKey.pod: "\(pod.metadata.name)"]
         )
-        self.update(pod)
-        self.remove(uid: pod.metadata.uid)
+        self.tearDown(pod)
+    }
+
+    /// Stops and removes whatever the runtime has of a pod, without writing to its object.
+    private func tearDown(_ pod: CoreV1.Pod) {
+        guard !self.hasRunner(uid: pod.metadata.uid) else { return }
+        self.deliver(pod)
+        self.runners.withLock { $0[pod.metadata.uid] }?.send(.removed)
+    }
+
+    /// Completes the deletion of a skipped pod that has been torn down.
+    private func deleteIfSkipped(uid: String) async {
+        while !Task.isCancelled, let pod = self.skipped.withLock({ $0[uid] }) {
+            do {
+                return try await self.tools.cluster.delete(pod)
+            } catch {
+                self.tools.context.logger.warning(
+                    "failed to delete skipped pod",
+                    metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
+                )
+                try? await self.tools.context.clock.sleep(for: .seconds(5))
+            }
+        }
     }
 
     private func forget(_ runner: PodRunner) {
@@ -142,5 +189,20 @@ final class PodManager: Sendable {
         }
         self.references?.release(uid: runner.uid)
         self.tools.counters.forget(podUID: runner.uid)
+    }
+}
+
+extension CoreV1.Pod {
+    /// The pod as far as it is needed to stop its containers: its names and its grace period.
+    fileprivate var withoutSpec: CoreV1.Pod {
+        let (metadata, source) = (self.metadata, StaticPod.sourceAnnotation)
+        return CoreV1.Pod {
+            ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = (
+                metadata.namespace, metadata.name, metadata.uid
+            )
+            $0.metadata.annotations[source] = metadata.annotations[source]
+            $0.spec.terminationGracePeriodSeconds =
+                metadata.deletionGracePeriodSeconds ?? self.spec.terminationGracePeriodSeconds
+        }
     }
 }

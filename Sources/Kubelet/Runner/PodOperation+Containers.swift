@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Linux
 internal import Synchronization
 internal import Wire
@@ -38,7 +39,10 @@ extension PodOperation {
         try await self.checkUser(of: container)
         let names = ReferencedObjects.environment(of: container)
         let references = try await self.references(names, withServices: true)
-        let environment = try EnvironmentBuilder(fields: self.fields, references: references).build(container)
+        let work = GuardedWork(pod: self.pod)
+        let environment = try work.run {
+            try EnvironmentBuilder(fields: self.fields, references: references).build(container)
+        }
         let files = ContainerFiles(
             pod: self.pod,
             container: container,
@@ -49,11 +53,11 @@ extension PodOperation {
             logger: self.context.logger
         )
         let hosts = self.hostsFile
-        let (paths, logs) = (self.paths, "\(self.paths.logs)/\(container.name)")
+        let paths = self.paths
         let mounts = try await FileThreads.run {
-            try Files.write(Array(hosts.utf8), to: paths.hostsFile)
-            try Files.makeDirectories(logs)
-            return try files.mounts(attempt: request.attempt, environment: environment)
+            try paths.openRoot().write(Array(hosts.utf8), to: paths.hostsFile)
+            try paths.openLogs().makeDirectory(container.name)
+            return try work.run { try files.mounts(attempt: request.attempt, environment: environment) }
         }
         var builder = ContainerConfigBuilder(
             pod: self.pod,
@@ -81,7 +85,7 @@ extension PodOperation {
             builder.cpus = resources.cpus?.cpus(for: container.name, of: self.pod.metadata.uid)
         }
         builder.devices.add(names: try await self.tools.claims?.cdiDevices(of: container, in: self.pod) ?? [])
-        let config = builder.build()
+        let config = try work.run { try builder.build() }
         do throws(CRIError) {
             return try await self.cri.createContainer(
                 in: request.sandboxID,

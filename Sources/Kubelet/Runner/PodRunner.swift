@@ -62,12 +62,17 @@ final class PodRunner: Sendable {
     /// Runs until the pod is gone for good, or the task is cancelled; what runs then goes on running. A pod that is
     /// refused fails before anything of it begins.
     func run(refusal: PodEnd?) async {
-        var machine = PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now())
+        var work = GuardedWork(pod: self.first)
+        var machine = work.run { PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now()) }
         if let refusal { self.send(.ended(refusal)) } else { await self.admit() }
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
-                let actions = machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
+                if case .desired(let pod) = input { work = GuardedWork(pod: pod) }
+                let actions = work.run {
+                    work.passFailPoint()
+                    return machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
+                }
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.compareStatus(machine, after: input)

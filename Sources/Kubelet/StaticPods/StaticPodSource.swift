@@ -53,7 +53,7 @@ final class StaticPodSource: Sendable {
             }
         }
         let uids = Set(wanted.map(\.metadata.uid))
-        let running = self.pods.pods.filter(StaticPod.isStatic)
+        let running = (self.pods.pods + self.pods.skippedPods).filter(StaticPod.isStatic)
         for pod in running where !uids.contains(pod.metadata.uid) { self.pods.remove(uid: pod.metadata.uid) }
         for pod in wanted where !self.pods.knows(uid: pod.metadata.uid) {
             // A changed manifest waits for the end of the pod it replaces.

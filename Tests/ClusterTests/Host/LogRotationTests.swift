@@ -6,6 +6,18 @@ import Testing
 
 /// The log of a cluster in the background does not grow without end.
 struct LogRotationTests {
+    @Test func otherProcessesFollowToTheNewLog() throws {
+        let path = FileManager.default.temporaryDirectory.path + "/martlet-\(UUID().uuidString).log"
+        defer { for end in ["", ".1"] { try? FileManager.default.removeItem(atPath: path + end) } }
+        let (own, other) = (try Descriptor(path: path, [.writeOnly, .create]), try Descriptor(path: path, .writeOnly))
+        try other.writeAll(Array("before the rotation".utf8))
+        try LogRotation(path: path, sizeBytesMax: 10, outputs: [own.number]).rotateIfLarge()
+        try LogRotation(path: path, sizeBytesMax: 10, outputs: [other.number]).reopenIfRotated()
+        try other.writeAll(Array("after".utf8))
+        #expect([Files.line(path + ".1"), Files.line(path)] == ["before the rotation", "after"])
+        withExtendedLifetime(own) {}
+    }
+
     @Test func aLargeLogIsSetAsideOnce() throws {
         let path = FileManager.default.temporaryDirectory.path + "/martlet-\(UUID().uuidString).log"
         defer { for end in ["", ".1"] { try? FileManager.default.removeItem(atPath: path + end) } }

@@ -8,8 +8,8 @@ address_of() { echo 172.30.0.$((10 + ${1#node-})); }
 holds_vip() { node exec $1 -- ip -br address | grep -q '172.30.0.2/'; }
 # The control plane with the virtual IP, which is the store's leader.
 leader() { for name in node-1 node-2 node-3; do holds_vip $name && echo $name && return; done; return 1; }
-# The martlet process of a node.
-process_of() { pgrep -f -- "up --data-dir $D/data/nodes/$1 --ready"; }
+# The supervisor of a node, whose end is that of all its martlet processes.
+process_of() { pgrep -o -f -- "up --data-dir $D/data/nodes/$1 --ready"; }
 members_at() {
     local pki=$D/data/nodes/$1/pki/etcd
     etcdctl --cacert $pki/ca.crt --cert $pki/client.crt --key $pki/client.key \

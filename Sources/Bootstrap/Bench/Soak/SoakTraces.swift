@@ -16,8 +16,9 @@ struct SoakTraces: CustomStringConvertible {
         self.shims = cluster.shims().count
         self.mounts = (try? LinuxSystemCalls().mountTable().entries(below: cluster.directory).count) ?? 0
         self.links = (try? Files.names(in: "/sys/class/net").filter { $0.hasPrefix("veth") }.count) ?? 0
-        self.descriptors = (try? Files.names(in: "/proc/\(cluster.pid)/fd").count) ?? 0
-        let resident = ProcessMeter(pid: cluster.pid).resident()
+        let meter = ProcessMeter.node(supervisor: cluster.pid)
+        self.descriptors = meter.processes.reduce(0) { $0 + ((try? Files.names(in: "/proc/\($1)/fd").count) ?? 0) }
+        let resident = meter.resident()
         self.anonymousBytes = resident.anonymousBytes
         self.residentBytes = resident.totalBytes
     }

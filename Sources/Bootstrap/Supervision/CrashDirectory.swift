@@ -1,0 +1,52 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+
+/// `crashes/` in the data directory: the latest crash reports, and the `CrashLedger`.
+struct CrashDirectory {
+    /// The number of reports beyond which the oldest are deleted.
+    static let reportsMax = 20
+
+    let path: String
+    /// The build whose crashes the ledger counts. Another one may have fixed them, and tries all objects again.
+    var build = "\(ProgramVersion.text), \((try? Descriptor(path: "/proc/self/exe", .readOnly).size()) ?? 0) bytes"
+
+    private var ledgerPath: String { "\(self.path)/objects.json" }
+
+    /// Writes a report, or writes it anew, and deletes the oldest ones.
+    func save(_ text: String, as name: String) throws {
+        try Files.makeRestricted(self.path)
+        // First, since it may make room on a full disk; and never this one, whatever the clock has done.
+        let others = try Files.names(in: self.path).filter { $0.hasSuffix(".txt") && $0 != name }
+        for old in others.sorted().dropLast(Self.reportsMax - 1) { try Files.remove("\(self.path)/\(old)") }
+        try Files.replace("\(self.path)/\(name)", with: Array(text.utf8))
+    }
+
+    /// The saved ledger; an empty one if there is none of this build.
+    func ledger() throws -> CrashLedger {
+        guard Files.exists(self.ledgerPath) else { return CrashLedger() }
+        let saved = try YAMLReader.value(Files.read(self.ledgerPath))
+        guard saved["build"]?.string == self.build else { return CrashLedger() }
+        let entries = (saved["objects"]?.array ?? []).compactMap { entry -> CrashLedger.Entry? in
+            guard let suspect = CrashSuspect(fields: entry["object"]?.array?.compactMap(\.string) ?? []),
+                let count = entry["crashes"]?.integer, let time = entry["unixNanoseconds"]?.integer
+            else { return nil }
+            return .init(suspect: suspect, count: Int(count), time: Instant(nanosecondsSinceEpoch: time))
+        }
+        return CrashLedger(entries: entries)
+    }
+
+    func save(_ ledger: CrashLedger) throws {
+        let objects = ledger.entries.map { entry -> JSONValue in
+            [
+                "object": .array(entry.suspect.fields.map(JSONValue.string)),
+                "crashes": .integer(Int64(entry.count)),
+                "unixNanoseconds": .integer(entry.time.nanosecondsSinceEpoch),
+            ]
+        }
+        let saved: JSONValue = ["build": .string(self.build), "objects": .array(objects)]
+        try Files.makeRestricted(self.path)
+        try Files.replace(self.ledgerPath, with: saved.encoded)
+    }
+}

@@ -1,0 +1,34 @@
+internal import CCrash
+internal import KubernetesClient
+
+/// The memory in which one process leaves what its supervisor needs for a crash report.
+struct CrashRecorder {
+    private let record: SharedMemory
+    private let work: SharedMemory
+
+    /// A recorder for the process that is forked next.
+    init() throws {
+        self.record = try SharedMemory(sizeBytes: MemoryLayout<martlet_crash>.size)
+        self.work = try SharedMemory(sizeBytes: WorkSlots.sizeBytes)
+    }
+
+    /// Begins to record, and to skip what has crashed twice. In the forked process.
+    func install(ledger: CrashLedger) {
+        // The memory is in use until the process ends.
+        for memory in [self.record, self.work] { _ = Unmanaged.passRetained(memory) }
+        martlet_record_crash(self.record.start.assumingMemoryBound(to: martlet_crash.self))
+        Quarantine(ledger: ledger, slots: WorkSlots(memory: self.work.start)).install()
+    }
+
+    /// The backtrace of the thread that crashed, and what it worked on. If no handler could run, as after SIGKILL or a
+    /// stack overflow, there is no backtrace and the work of all threads is suspect. In the supervisor, afterwards.
+    func evidence() -> (frames: [UInt], suspects: [CrashSuspect]) {
+        let crash = self.record.start.load(as: martlet_crash.self)
+        let frames = withUnsafeBytes(of: crash.frames) {
+            Array($0.assumingMemoryBound(to: UInt.self).prefix(max(0, Int(crash.frame_count))))
+        }
+        return withExtendedLifetime(self.work) {
+            (frames, WorkSlots(memory: self.work.start).suspects(ofThread: crash.signal == 0 ? nil : crash.thread))
+        }
+    }
+}

@@ -1,0 +1,58 @@
+internal import CCrash
+internal import Core
+internal import Glibc
+internal import KubernetesClient
+
+/// The end of one of a node's processes by a signal.
+struct CrashReport {
+    var role: ProcessRole
+    var pid: Int32
+    var signal: Int32
+    var time: Instant
+    /// Code addresses, the innermost first. They are valid in the supervisor, too, from which the process was forked.
+    var frames: [UInt]
+    var suspects: [CrashSuspect]
+
+    /// The signal with its meaning: `signal 4 (Illegal instruction)`.
+    var cause: String { "signal \(self.signal) (\(String(cString: strsignal(self.signal))))" }
+
+    /// The name of the report's file. Names sort by time.
+    var fileName: String {
+        let time = TimeText.encode(seconds: self.time.secondsSinceEpoch).utf8.filter { $0 != UInt8(ascii: ":") }
+        return "\(String(decoding: time, as: UTF8.self))-\(self.role.rawValue)-\(self.pid).txt"
+    }
+
+    /// The report for people.
+    /// - Parameter describe: names a code address.
+    func text(describe: (UInt) -> String) -> String {
+        var lines = [
+            "program: \(ProgramVersion.text)",
+            "process: \(self.role.processName) (PID \(self.pid))",
+            "time: \(TimeText.encode(seconds: self.time.secondsSinceEpoch))",
+            "cause: \(self.cause)",
+        ]
+        lines += self.suspects.isEmpty ? ["object: none"] : self.suspects.map { "object: \($0)" }
+        if self.frames.isEmpty {
+            let hint =
+                switch self.signal {
+                case SIGKILL: "; the kernel's log says whether the OOM killer sent the signal"
+                case SIGSEGV: "; a thread has probably overflowed its stack"
+                default: ""
+                }
+            lines.append("backtrace: none\(hint)")
+        } else {
+            lines += ["backtrace:"] + self.frames.enumerated().map { "  \($0.offset) \(describe($0.element))" }
+        }
+        return lines.map { $0 + "\n" }.joined()
+    }
+
+    /// The function and the source position of an address. It leaves much memory allocated: call it in a process of
+    /// its own.
+    static func symbol(at address: UInt) -> String {
+        guard let text = martlet_describe_address(address) else { return Self.number(of: address) }
+        defer { free(text) }
+        return String(cString: text)
+    }
+
+    static func number(of address: UInt) -> String { "0x" + String(address, radix: 16) }
+}

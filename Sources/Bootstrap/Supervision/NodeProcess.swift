@@ -1,0 +1,52 @@
+internal import Core
+internal import Logging
+
+/// One of the processes that the `ProcessSupervisor` has forked, from the inside.
+struct NodeProcess: Sendable {
+    let role: ProcessRole
+    let board: ProcessBoard
+    let console: Console
+    let logger: Logger
+
+    /// Runs the components of the role until SIGTERM or SIGINT.
+    func run(_ options: ClusterOptions, clock: any WallClock) async throws {
+        try await ComponentRun.untilSignalled {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addPart("log rotation") {
+                    try await LogRotation(path: ClusterLayout(options).logFile).follow(clock: clock)
+                }
+                group.addPart("cluster") {
+                    try await self.runComponents(options) {
+                        ProcessSupervisor.announceStart(of: self.role, on: self.board)
+                    }
+                }
+                try await group.next()
+            }
+        }
+    }
+
+    private func runComponents(
+        _ options: ClusterOptions,
+        didBecomeReady: @escaping @Sendable () async throws -> Void
+    ) async throws {
+        let supervisor = Supervisor(sharing: (self.board, self.role))
+        if options.isWorker {
+            let worker = WorkerNode(
+                options: options,
+                supervisor: supervisor,
+                console: self.console,
+                logger: self.logger
+            )
+            return try await worker.run(didBecomeReady: didBecomeReady)
+        }
+        var options = options
+        while true {
+            do {
+                return try await Cluster(options, in: self, supervisor: supervisor).run(didBecomeReady: didBecomeReady)
+            } catch is AuthorityRotated {
+                self.logger.notice("restarting with the rotated CA", metadata: ["process": "\(self.role.processName)"])
+                options.forcesNewCluster = false
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+internal import Core
+internal import Linux
+
+/// The facts that the processes of a node tell each other, in shared memory. Each fact has one writer. All else goes
+/// through the API server.
+final class ProcessBoard: Sendable {
+    /// The facts that one process writes about itself.
+    struct Page: Sendable {
+        private let readiness: SharedTexts
+        private let components: SharedTexts
+
+        fileprivate init() throws {
+            (self.readiness, self.components) = (try SharedTexts(), try SharedTexts())
+        }
+
+        /// True once the process, or an earlier one of its role, has finished its start.
+        var hasStarted: Bool { !self.readiness.read().isEmpty }
+
+        func didStart() { self.readiness.write(["ready"]) }
+
+        /// The lives of the process's components, by name.
+        var lives: [String: ComponentLife] {
+            var (fields, lives) = (self.components.read()[...], [String: ComponentLife]())
+            while let name = fields.popFirst(), let start = fields.popFirst(), let failure = fields.popFirst() {
+                let startedAt = Int64(start).map(Instant.init(nanosecondsSinceEpoch:))
+                lives[name] = ComponentLife(startedAt: startedAt, lastFailure: failure.isEmpty ? nil : failure)
+            }
+            return lives
+        }
+
+        func publish(_ lives: [String: ComponentLife]) {
+            self.components.write(
+                lives.flatMap { name, life -> [String] in
+                    [name, life.startedAt.map { "\($0.nanosecondsSinceEpoch)" } ?? "", life.lastFailure ?? ""]
+                }
+            )
+        }
+    }
+
+    /// The supervisor's page: its start is that of the whole node, and its components are the processes.
+    let supervisor: Page
+    /// The `ClusterIdentity.keys` that the API server runs with; empty until it has them.
+    let keys: SharedTexts
+    private let api: Page
+    private let controllers: Page
+    private let node: Page
+
+    /// A board for this process and those that it forks afterwards.
+    init() throws {
+        (self.supervisor, self.keys) = (try Page(), try SharedTexts())
+        (self.api, self.controllers, self.node) = (try Page(), try Page(), try Page())
+    }
+
+    subscript(role: ProcessRole) -> Page {
+        switch role {
+        case .api: self.api
+        case .controllers: self.controllers
+        case .node: self.node
+        }
+    }
+
+    /// The components of all processes, by name, with the reason why each is not healthy. One whose process has ended
+    /// lately is not; the API server's own process is left out, since it evidently runs when it asks.
+    func health(now: Instant) -> [(name: String, failure: String?)] {
+        let processes = self.supervisor.lives
+        var health: [(name: String, failure: String?)] = []
+        for role in ProcessRole.allCases {
+            let failure = role == .api ? nil : processes[role.rawValue]?.failure(now: now)
+            if role != .api { health.append(("\(role.rawValue)-process", failure)) }
+            for (name, life) in self[role].lives { health.append((name, failure ?? life.failure(now: now))) }
+        }
+        return health.sorted { $0.name < $1.name }
+    }
+
+    /// Returns once `condition` holds. It is tested often at first, and ten times a second after a while.
+    func wait(on clock: any WallClock, until condition: (ProcessBoard) -> Bool) async throws {
+        let start = clock.steady()
+        while !condition(self) {
+            try await clock.sleep(for: min(.milliseconds(2) + (clock.steady() - start) / 100, .milliseconds(100)))
+        }
+    }
+}

@@ -1,0 +1,72 @@
+internal import Core
+
+/// Decides when the processes of a node start, restart and stop. Pure.
+///
+/// A process goes due → running → due. Once the node is stopping, none becomes due any more.
+struct ProcessSchedule {
+    /// The way in which a process has ended.
+    enum End: Equatable, CustomStringConvertible {
+        case exit(status: Int32)
+        /// `hasSuspect`: it was working on an object.
+        case signal(Int32, hasSuspect: Bool)
+
+        var description: String {
+            switch self {
+            case .exit(let status): "its process exited with status \(status)"
+            case .signal(let number, _): "its process was ended by signal \(number)"
+            }
+        }
+    }
+
+    /// The longest back-off after a crash on an object. Such crashes stop by themselves, since the object is skipped,
+    /// and there may be many objects to get through.
+    private static let suspectPauseMax = Duration.seconds(2)
+
+    /// The lives of the processes, by the names of their roles.
+    private(set) var lives: [String: ComponentLife] = [:]
+    /// The supervisor's exit status and the time at which it kills what is left; nil unless the node is stopping.
+    private(set) var stop: (status: Int32, deadline: Instant)?
+    /// True until the node has been ready.
+    var isStarting = true
+    private var due: [ProcessRole: Instant]
+
+    init(roles: [ProcessRole], now: Instant) {
+        self.due = Dictionary(uniqueKeysWithValues: roles.map { ($0, now) })
+    }
+
+    /// The time of the next start, or of the deadline for stopping if that is still to come.
+    func nextWake(now: Instant) -> Instant? {
+        self.stop.flatMap { $0.deadline > now ? $0.deadline : nil } ?? self.due.values.min()
+    }
+
+    /// The processes to start now, which count as running from here on.
+    mutating func takeDue(now: Instant) -> [ProcessRole] {
+        let roles = ProcessRole.allCases.filter { self.due[$0].map { $0 <= now } ?? false }
+        for role in roles {
+            self.due[role] = nil
+            self.lives[role.rawValue, default: ComponentLife()].started(now: now)
+        }
+        return roles
+    }
+
+    /// A process has ended. An error during the start stops the node, as whoever starts it is there to mend the cause.
+    /// A crash never does: its cause may be an object that only the API server can remove.
+    /// - Returns: the pause before its restart; nil if the node is stopping.
+    mutating func ended(_ role: ProcessRole, _ end: End, now: Instant) -> Duration? {
+        if case .exit(let status) = end, status != 0, self.isStarting { self.beginStop(status: status, now: now) }
+        guard self.stop == nil else { return nil }
+        var pause = self.lives[role.rawValue, default: ComponentLife()].ended(
+            BootstrapError(.process, "\(end)"),
+            now: now
+        )
+        if case .signal(_, hasSuspect: true) = end { pause = min(pause, Self.suspectPauseMax) }
+        self.due[role] = now + pause
+        return pause
+    }
+
+    /// Stops the node, unless it is stopping already.
+    mutating func beginStop(status: Int32, now: Instant) {
+        self.due = [:]
+        self.stop = self.stop ?? (status, now + ProcessLock.endTime)
+    }
+}

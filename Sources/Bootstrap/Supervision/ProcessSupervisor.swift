@@ -1,0 +1,191 @@
+internal import ArgumentParser
+internal import Core
+internal import Glibc
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+
+/// The parent of a node's processes: it forks them, restarts those that end, and writes their crash reports. It reads
+/// no object and opens no socket, so that nothing in the cluster can end it. If it is killed, the kernel kills them.
+///
+/// State: the only thread of its process, see `ForkedProcess`.
+final class ProcessSupervisor {
+    private struct Running {
+        let role: ProcessRole
+        let recorder: CrashRecorder
+        var wasAskedToStop = false
+    }
+
+    private let roles: [ProcessRole]
+    private let board: ProcessBoard
+    private let crashes: CrashDirectory
+    private let log: LogRotation
+    private let logger: Logger
+    private let clock = SystemWallClock()
+    private var schedule: ProcessSchedule
+    private var ledger = CrashLedger()
+    private var running: [Int32: Running] = [:]
+    /// The processes that are writing crash reports.
+    private var reporters: Set<Int32> = []
+
+    init(_ options: ClusterOptions, board: ProcessBoard, logger: Logger) {
+        let layout = ClusterLayout(options)
+        self.roles = ProcessRole.all(for: options)
+        self.board = board
+        self.crashes = CrashDirectory(path: layout.crashes)
+        self.log = LogRotation(path: layout.logFile)
+        self.logger = logger.of("supervisor")
+        self.schedule = ProcessSchedule(roles: self.roles, now: self.clock.steady())
+    }
+
+    /// Tells the supervisor, from one of its processes, that this process has finished its start.
+    static func announceStart(of role: ProcessRole, on board: ProcessBoard) {
+        board[role].didStart()
+        kill(getppid(), SIGUSR1)
+    }
+
+    /// Runs the processes until SIGTERM or SIGINT, and returns when all have ended.
+    /// - Parameters:
+    ///   - main: the whole life of a process, called in that process.
+    ///   - didFork: called in the supervisor after each fork.
+    ///   - didBecomeReady: called once, when the node is ready.
+    /// - Throws: `ExitCode` if a process failed during the start; it has then printed its error.
+    func run(
+        main: (ProcessRole) throws -> Void,
+        didFork: (ProcessRole) -> Void,
+        didBecomeReady: () -> Void
+    ) throws {
+        Signal.ignoreBrokenPipes()
+        let reaper = try Reaper(signals: [Signal.terminate, Signal.interrupt, Signal.child, SIGUSR1])
+        self.attempt("failed to read the list of objects that caused crashes") {
+            self.ledger = try self.crashes.ledger()
+        }
+        while self.schedule.stop == nil || !self.running.isEmpty || !self.reporters.isEmpty {
+            for role in self.schedule.takeDue(now: self.clock.steady()) where self.start(role, main) { didFork(role) }
+            self.board.supervisor.publish(self.schedule.lives)
+            try self.wait(for: reaper)
+            // Signals first: a terminal sends SIGINT to all processes, whose end is then no failure.
+            while let number = try reaper.nextSignal() {
+                guard number == Signal.terminate || number == Signal.interrupt else { continue }
+                self.schedule.beginStop(status: 0, now: self.clock.steady())
+            }
+            while let exit = try reaper.nextExit() { self.ended(exit) }
+            if let stop = self.schedule.stop {
+                self.stopAll(byForce: self.clock.steady() >= stop.deadline)
+            } else if self.schedule.isStarting, self.isReady {
+                self.schedule.isStarting = false
+                self.board.supervisor.didStart()
+                didBecomeReady()
+            }
+            // On a full disk it is tried again.
+            try? self.log.rotateIfLarge()
+        }
+        if let status = self.schedule.stop?.status, status != 0 { throw ExitCode(status) }
+    }
+
+    private var isReady: Bool { self.roles.allSatisfy { !$0.isNeededForReadiness || self.board[$0].hasStarted } }
+
+    private func wait(for reaper: Reaper) throws {
+        let now = self.clock.steady()
+        let pause = min(LogRotation.interval, self.schedule.nextWake(now: now).map { $0 - now } ?? LogRotation.interval)
+        var poller = Poller()
+        _ = poller.add(reaper.descriptor, for: .reading)
+        try poller.wait(milliseconds: Int32(max(0, pause.nanoseconds) / 1_000_000) + 1)
+    }
+
+    /// Forks a process; false if that failed, as it may for lack of memory.
+    private func start(_ role: ProcessRole, _ main: (ProcessRole) throws -> Void) -> Bool {
+        do {
+            let recorder = try CrashRecorder()
+            let pid = try ForkedProcess.start {
+                CurrentProcess.setName(role.processName)
+                OOMProtection.apply(score: role.oomScore)
+                recorder.install(ledger: self.ledger)
+                try main(role)
+            }
+            self.running[pid] = Running(role: role, recorder: recorder)
+            return true
+        } catch {
+            self.logger.error("failed to start a process", metadata: [LogKey.error: "\(error)"])
+            self.restart(role, after: .exit(status: EXIT_FAILURE))
+            return false
+        }
+    }
+
+    private func stopAll(byForce: Bool) {
+        for (pid, process) in self.running where byForce || !process.wasAskedToStop {
+            kill(pid, byForce ? Signal.kill : Signal.terminate)
+            self.running[pid]?.wasAskedToStop = true
+        }
+        for pid in self.reporters where byForce { kill(pid, Signal.kill) }
+    }
+
+    /// A child has ended. It may also be an orphan, such as the shim of a runtime that was restarted.
+    private func ended(_ exit: Reaper.Exit) {
+        self.reporters.remove(exit.pid)
+        guard let process = self.running.removeValue(forKey: exit.pid) else { return }
+        guard exit.status > 128 else { return self.restart(process.role, after: .exit(status: exit.status)) }
+        let (signal, evidence) = (exit.status - 128, process.recorder.evidence())
+        let isStopSignal = [Signal.terminate, Signal.interrupt, Signal.kill].contains(signal)
+        if isStopSignal, self.schedule.stop != nil { return }
+        let report = CrashReport(
+            role: process.role,
+            pid: exit.pid,
+            signal: signal,
+            time: self.clock.now(),
+            frames: evidence.frames,
+            suspects: evidence.suspects
+        )
+        self.record(report)
+        self.restart(process.role, after: .signal(signal, hasSuspect: !report.suspects.isEmpty))
+    }
+
+    private func restart(_ role: ProcessRole, after end: ProcessSchedule.End) {
+        guard let pause = self.schedule.ended(role, end, now: self.clock.steady()) else { return }
+        self.logger.error(
+            "process exited, restarting",
+            metadata: ["process": "\(role.processName)", LogKey.error: "\(end)", LogKey.duration: "\(pause)"]
+        )
+    }
+
+    /// Counts the crash against its suspects, and has the report written. The ledger in memory is the one that counts,
+    /// so that objects are skipped even while the disk is full.
+    private func record(_ report: CrashReport) {
+        for suspect in report.suspects { self.ledger.record(suspect, now: report.time) }
+        self.logger.error(
+            "process crashed",
+            metadata: [
+                "process": "\(report.role.processName)", LogKey.error: "\(report.cause)",
+                "objects": "\(report.suspects)", LogKey.path: "\(self.crashes.path)/\(report.fileName)",
+            ]
+        )
+        self.attempt("failed to save the crash report") {
+            if !report.suspects.isEmpty { try self.crashes.save(self.ledger) }
+            try self.crashes.save(report.text(describe: CrashReport.number), as: report.fileName)
+        }
+        guard !report.frames.isEmpty else { return }
+        // Reading the symbol tables takes time and memory, which the restart should not wait for.
+        self.attempt("failed to symbolize the crash report") {
+            let pid = try ForkedProcess.start {
+                OOMProtection.apply(score: 0)
+                let text = report.text(describe: CrashReport.symbol)
+                StandardStream.write(Array(text.utf8), to: STDERR_FILENO)
+                try self.crashes.save(text, as: report.fileName)
+            }
+            self.reporters.insert(pid)
+        }
+    }
+
+    private func attempt(_ failure: Logger.Message, _ body: () throws -> Void) {
+        do { try body() } catch { self.logger.error(failure, metadata: [LogKey.error: "\(error)"]) }
+    }
+}
+
+/// The choice of the OOM killer's victim.
+enum OOMProtection {
+    /// Sets the `oom_score_adj` of this process and of what it starts; containers have scores of their own. Where the
+    /// kernel does not allow it, all stays as it is, and the process that holds the most memory is the victim.
+    static func apply(score: Int) {
+        try? Files.write(Array("\(score)".utf8), to: "/proc/self/oom_score_adj")
+    }
+}

@@ -1,0 +1,8 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+extension GuardedWork {
+    /// The kubelet's work on a pod.
+    init(pod: CoreV1.Pod) { self.init("kubelet", on: pod.underlying) }
+}

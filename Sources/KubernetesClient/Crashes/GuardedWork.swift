@@ -1,0 +1,66 @@
+internal import Glibc
+internal import KubernetesAPI
+package import Wire
+
+/// A component's synchronous work on one object. If the process crashes meanwhile, the crash report names the object,
+/// and after the second crash the component is told to skip it: see `Quarantine`.
+package struct GuardedWork: Sendable {
+    let component: String
+    /// Nil for a work queue key that stands for no object.
+    let object: Message?
+    private let key: String
+
+    /// The work of a component on an object of any kind.
+    package init(_ component: String, on object: Message) {
+        (self.component, self.object, self.key) = (component, object, "")
+    }
+
+    /// The work of a component on a work queue key whose object is gone, or that never stands for one.
+    package init(_ component: String, key: String) {
+        (self.component, self.object, self.key) = (component, nil, key)
+    }
+
+    /// True if the work must not be done. The object then gets a Warning event.
+    package var isSkipped: Bool { Quarantine.current.skips(self) }
+
+    /// Does the work.
+    package func run<Result>(_ body: () throws -> Result) rethrows -> Result {
+        try Quarantine.current.run(self, body)
+    }
+
+    /// A fail point for tests, which does nothing in a release build. A debug build with MARTLET_FAIL_POINTS in its
+    /// environment traps here if the object's annotation `martlet.io/fail-point` names the component.
+    package func passFailPoint() {
+        #if DEBUG
+            guard getenv("MARTLET_FAIL_POINTS") != nil else { return }
+            precondition(self.metadata.annotations["martlet.io/fail-point"] != self.component, "fail point")
+        #endif
+    }
+
+    /// The object's names, without a fingerprint.
+    var suspect: CrashSuspect {
+        let metadata = self.metadata
+        return CrashSuspect(
+            component: self.component,
+            kind: self.object?.schema.shortName ?? "",
+            uid: metadata.uid,
+            fingerprint: "",
+            key: self.object == nil ? ObjectKey(name: self.key) : ObjectKey(metadata)
+        )
+    }
+
+    /// The object without what components write about it, as bytes; empty without an object.
+    var content: [UInt8] {
+        guard var object = self.object else { return [] }
+        var metadata = self.metadata
+        (metadata.resourceVersion, metadata.managedFields) = ("", [])
+        object[1] = metadata.fieldValue
+        if let status = object.schema.field(json: "status") { object[status.number] = nil }
+        return object.protobuf()
+    }
+
+    private var metadata: MetaV1.ObjectMeta {
+        guard let object = self.object else { return MetaV1.ObjectMeta() }
+        return object[1]
+    }
+}
