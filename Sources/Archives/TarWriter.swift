@@ -1,20 +1,49 @@
 internal import CArchive
 package import Linux
 
-/// Writes an uncompressed tar into a pipe. Confined to the thread that made it, which it blocks.
+/// Writes an uncompressed tar as a stream. Confined to the thread that made it, which it blocks.
 package final class TarWriter {
-    private let raw: OpaquePointer
-    private let sink: Descriptor
+    /// The state accessible to libarchive's callback.
+    private final class Sink {
+        let write: (UnsafeRawBufferPointer) throws -> Void
+        var error: (any Error)?
 
-    package init(_ sink: Descriptor) throws(ArchiveError) {
+        init(_ write: @escaping (UnsafeRawBufferPointer) throws -> Void) { self.write = write }
+    }
+
+    private let raw: OpaquePointer
+    private let sink: Sink
+
+    /// Writes into a pipe or a file.
+    package convenience init(_ sink: Descriptor) throws(ArchiveError) {
+        try self.init(write: { try sink.writeAll($0) })
+    }
+
+    /// Hands the stream to `write`, which takes all of the bytes or throws.
+    package init(write: @escaping (UnsafeRawBufferPointer) throws -> Void) throws(ArchiveError) {
         guard let raw = archive_write_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
-        self.sink = sink
+        self.sink = Sink(write)
         // Long names and large sizes are kept, and names are bytes, whatever the locale.
         archive_write_set_format_gnutar(raw)
-        guard archive_write_open_fd(raw, sink.number) == ARCHIVE_OK else {
-            throw ArchiveError(raw, "write an archive")
-        }
+        let opened = archive_write_open(
+            raw,
+            Unmanaged.passUnretained(self.sink).toOpaque(),
+            nil,
+            { _, context, bytes, count in
+                guard let context else { return -1 }
+                let sink = Unmanaged<Sink>.fromOpaque(context).takeUnretainedValue()
+                do {
+                    try sink.write(UnsafeRawBufferPointer(start: bytes, count: count))
+                    return count
+                } catch {
+                    sink.error = error
+                    return -1
+                }
+            },
+            nil
+        )
+        guard opened == ARCHIVE_OK else { throw ArchiveError(raw, "write an archive") }
     }
 
     deinit { archive_write_free(self.raw) }
@@ -46,19 +75,23 @@ package final class TarWriter {
         archive_entry_set_size(pointer, entry.size)
         archive_entry_set_mtime(pointer, entry.modified.seconds, entry.modified.nanoseconds)
         guard archive_write_header(self.raw, pointer) >= ARCHIVE_WARN else {
-            throw ArchiveError(self.raw, "write an archive's header")
+            throw self.failure("write an archive's header")
         }
     }
 
     /// Some of the current entry's content.
     package func write(_ bytes: UnsafeRawBufferPointer) throws(ArchiveError) {
         guard archive_write_data(self.raw, bytes.baseAddress, bytes.count) >= 0 else {
-            throw ArchiveError(self.raw, "write an archive's content")
+            throw self.failure("write an archive's content")
         }
     }
 
     /// Writes the end.
     package func finish() throws(ArchiveError) {
-        guard archive_write_close(self.raw) == ARCHIVE_OK else { throw ArchiveError(self.raw, "end an archive") }
+        guard archive_write_close(self.raw) == ARCHIVE_OK else { throw self.failure("end an archive") }
+    }
+
+    private func failure(_ attempt: String) -> ArchiveError {
+        self.sink.error.map { ArchiveError("cannot \(attempt): \($0)") } ?? ArchiveError(self.raw, attempt)
     }
 }

@@ -1,3 +1,6 @@
+internal import Crypto
+internal import SwiftASN1
+
 /// An error with keys, certificates, tokens or kubeconfig files.
 ///
 /// Secrets never appear in `message`: it names the operation and the object only.
@@ -32,6 +35,8 @@ package struct IdentityError: Error, Sendable, CustomStringConvertible {
 
     package var description: String {
         guard let cause = self.cause else { return self.message }
-        return "\(self.message): \(cause)"
+        // The parsers describe their errors by type names and places in their own source files.
+        let isMalformed = cause is ASN1Error || cause is CryptoKitASN1Error || cause is CryptoKitError
+        return "\(self.message): \(isMalformed ? "the data are truncated or malformed" : "\(cause)")"
     }
 }

@@ -76,7 +76,7 @@ struct VolumeShelf: Sendable {
         return record
     }
 
-    private static func freeProject(_ quota: ProjectQuota) throws -> UInt32 {
+    static func freeProject(_ quota: ProjectQuota) throws -> UInt32 {
         for _ in 0..<Self.projectAttemptsMax {
             let project = UInt32.random(in: Self.projects)
             if try quota.usage(of: project) == (0, 0) { return project }

@@ -10,6 +10,8 @@ final class MemoryStore: KeyValueStore {
         var history: [StoreEvent] = []
         var compacted: Int64 = 0
         var watches: [MemoryWatch] = []
+        /// Watches hear that this key is created, but not that it is updated, as if they lagged behind.
+        var laggingKey: [UInt8]?
     }
 
     let state = Mutex(State())
@@ -19,6 +21,8 @@ final class MemoryStore: KeyValueStore {
     let heldPrefix = Mutex<String?>(nil)
     /// The next write of this key finds that somebody else has just written it.
     let contested = Mutex<String?>(nil)
+    /// The next write of this key times out.
+    let timingOut = Mutex<String?>(nil)
     /// Whether pages end by their limit, and where their values are large.
     let boundsPages = Mutex(true)
     /// Keys whose values can not be read any more.
@@ -71,6 +75,11 @@ final class MemoryStore: KeyValueStore {
     func put(_ key: [UInt8], _ value: [UInt8], expectedModRevision: Int64?, lease: Int64) async throws -> PutOutcome {
         guard key.count + value.count <= Self.requestBytesMax else {
             throw StoreError(.requestTooLarge, "request is too large")
+        }
+        try self.timingOut.withLock { name in
+            guard key == Array((name ?? "").utf8) else { return }
+            name = nil
+            throw StoreError(.unavailable, "etcdserver: request timed out")
         }
         let isContested = self.contested.withLock { contested in
             guard let name = contested, key == Array(name.utf8) else { return false }
@@ -147,6 +156,7 @@ final class MemoryStore: KeyValueStore {
 
     private static func publish(_ event: StoreEvent, _ state: inout State) {
         state.history.append(event)
+        if event.value.key == state.laggingKey, event.previous != nil { return }
         for watch in state.watches {
             // Those whom it does not concern have seen everything up to it, too.
             watch.push(watch.covers(event) ? [event] : [], revision: event.revision)

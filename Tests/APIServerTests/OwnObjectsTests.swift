@@ -1,6 +1,7 @@
 import APIServer
 import KubernetesAPI
 import Store
+import Synchronization
 import TestSupport
 import Testing
 import Transport
@@ -112,6 +113,45 @@ struct OwnObjectsTests {
             _ = try await store.delete(Array("/registry/masterleases/192.0.2.2".utf8), expectedModRevision: nil)
             try await eventually { try await !server.send("GET", endpoints).text.contains("192.0.2.2") }
             #expect(try await server.send("GET", endpoints).text.contains("192.0.2.1"))
+        }
+    }
+
+    @Test func aServerThatWithdrawsLeavesTheServiceAtOnce() async throws {
+        let store = MemoryStore()
+        func announcing(_ address: String) -> (inout APIServer.Configuration) -> Void {
+            {
+                $0.advertiseAddress = address
+                $0.ownObjectsInterval = .seconds(3600)
+            }
+        }
+        let endpoints = "/api/v1/namespaces/default/endpoints/kubernetes"
+        try await TestServer.run(store: store, announcing("192.0.2.1")) { server in
+            _ = try await server.send("GET", "/version")
+            try await TestServer.run(store: store, announcing("192.0.2.2")) { other in
+                let text = try await other.send("GET", endpoints).text
+                #expect(text.contains("192.0.2.2"))
+            }
+            #expect(try await ServerLeases(store: store, address: "192.0.2.2").withdraw() == ["192.0.2.1"])
+            try await eventually { try await !server.send("GET", endpoints).text.contains("192.0.2.2") }
+            // The last server stays.
+            #expect(try await ServerLeases(store: store, address: "192.0.2.1").withdraw() == [])
+            #expect(try await store.get(Array("/registry/masterleases/192.0.2.1".utf8)).value != nil)
+        }
+    }
+
+    @Test(arguments: [
+        "namespaces/default", "masterleases/192.0.2.1", "apiregistration.k8s.io/apiservices/v1.apps",
+        "ranges/serviceips",
+    ])
+    func aTimeoutDuringTheStartIsRetried(key: String) async throws {
+        let store = MemoryStore()
+        store.timingOut.withLock { $0 = "/registry/\(key)" }
+        try await TestServer.run(store: store) {
+            $0.advertiseAddress = "192.0.2.1"
+        } _: { server in
+            try await eventually { try await server.send("GET", "/readyz").status == 200 }
+            try await eventually { try await store.get(Array("/registry/\(key)".utf8)).value != nil }
+            #expect(store.timingOut.withLock { $0 } == nil)
         }
     }
 

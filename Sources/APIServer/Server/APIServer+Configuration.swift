@@ -103,11 +103,13 @@ extension APIServer {
         package var shutdownDelay = Duration.zero
         /// Audit logging settings; nil: no audit log.
         package var audit: AuditConfiguration?
-        /// True if the scheduler and controllers run in this process.
+        /// True if the scheduler and controllers run on this node.
         package var runsControlLoops = false
         /// True if other API servers may serve the same store.
         package var sharesStore = true
-        /// The components that run in this process, by name, each with why it is not well.
+        /// Says whether this server should stay out of the Service `kubernetes` now, provided that others are in it.
+        package var shouldWithdraw: @Sendable () -> Bool = { false }
+        /// The components that run on this node, by name, each with why it is not well.
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)

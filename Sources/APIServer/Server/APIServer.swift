@@ -240,7 +240,7 @@ package final class APIServer: Sendable {
             }
             let addresses = try await self.server.bind()
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)
-            try await bootstrap.run()
+            try await StoreError.retrying(clock: self.service.clock, logger: self.logger) { try await bootstrap.run() }
             // What follows the store begins after the bootstrap, so that whatever was there at the start, and all that
             // the bootstrap has made, is known before the first request is decided on.
             group.addPart("access control") { await self.access.run() }
@@ -255,7 +255,9 @@ package final class APIServer: Sendable {
             try await self.definitions?.waitUntilFilled()
             try await self.policies?.waitUntilFilled()
             try await self.flow?.waitUntilFilled()
-            try await self.aggregator?.announceBuiltIn()
+            try await StoreError.retrying(clock: self.service.clock, logger: self.logger) {
+                try await self.aggregator?.announceBuiltIn()
+            }
             // What is announced for custom resources goes by those that are known by now.
             if let aggregator = self.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await self.aggregator?.waitUntilFilled()
@@ -264,6 +266,9 @@ package final class APIServer: Sendable {
                 // What these say of themselves holds up no start. If it fails, it is made up for in a moment.
                 try? await FlowObjects(service: self.service).keep()
                 await bootstrap.keep(self.keptSteps, logger: self.logger)
+            }
+            if let announcement = bootstrap.announcement, announcement.leases != nil {
+                group.addPart("server leases") { await announcement.followDepartures(logger: self.logger) }
             }
             group.addPart("ClusterIP and NodePort repair") {
                 await self.allocation.keepRepaired(from: self.service.stored, logger: self.logger)
@@ -329,7 +334,8 @@ package final class APIServer: Sendable {
                     address: address,
                     port: port,
                     leases: self.configuration.sharesStore
-                        ? ServerLeases(store: self.service.store, address: address) : nil
+                        ? ServerLeases(store: self.service.store, address: address) : nil,
+                    shouldWithdraw: self.configuration.shouldWithdraw
                 )
             },
             extensionAuthentication: { self.extensionAuthentication },

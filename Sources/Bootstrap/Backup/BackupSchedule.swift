@@ -12,9 +12,24 @@ struct BackupSchedule: Hashable, Sendable {
         var backupDir: String?
         @Option(help: "Time between those backups.") var backupInterval = "24h"
         @Option(help: "Number of those backups to keep.") var backupRetention = 7
+        @Option(help: "Include this node's local volumes in those backups: true or false.") var backupVolumes = false
+        @Option(help: "Encrypt those backups with the key in this file; an absolute path.") var backupKeyFile: String?
+        @Option(help: "Shell command that is given each of those backups as $1, such as: rclone copy \"$1\" remote:")
+        var backupCommand: String?
 
         func schedule() throws -> BackupSchedule? {
-            guard let directory = self.backupDir else { return nil }
+            guard let directory = self.backupDir else {
+                guard self.backupVolumes || self.backupKeyFile != nil || self.backupCommand != nil else { return nil }
+                let flags = "--backup-volumes, --backup-key-file and --backup-command"
+                throw BootstrapError(.badOption, "\(flags) are for scheduled backups, which need --backup-dir")
+            }
+            if let path = self.backupKeyFile, !path.hasPrefix("/") {
+                throw BootstrapError(.badOption, "--backup-key-file \(path) is not an absolute path")
+            }
+            // Flags are saved one a line.
+            guard self.backupCommand?.utf8.contains(UInt8(ascii: "\n")) != true else {
+                throw BootstrapError(.badOption, "--backup-command has several lines: put them into a script")
+            }
             guard directory.hasPrefix("/") else {
                 throw BootstrapError(.badOption, "--backup-dir \(directory) is not an absolute path")
             }
@@ -24,52 +39,105 @@ struct BackupSchedule: Hashable, Sendable {
             guard self.backupRetention > 0 else {
                 throw BootstrapError(.badOption, "--backup-retention \(self.backupRetention) would keep no backup")
             }
-            return BackupSchedule(directory: directory, intervalSeconds: seconds, retention: self.backupRetention)
+            return BackupSchedule(
+                directory: directory,
+                intervalSeconds: seconds,
+                retention: self.backupRetention,
+                includesVolumes: self.backupVolumes,
+                keyFile: self.backupKeyFile,
+                command: self.backupCommand
+            )
         }
     }
+
+    /// The start of the lines of `martlet backup` that belong in the log.
+    static let warningPrefix = "Warning: "
+    /// The least time that `command` has for a backup; it has the interval if that is longer.
+    private static let commandSecondsMin: Int64 = 3600
 
     let directory: String
     let intervalSeconds: Int64
     let retention: Int
+    var includesVolumes = false
+    /// The path of the `BackupKey`, if backups are encrypted.
+    var keyFile: String?
+    /// The shell command that each backup is handed to.
+    var command: String?
 
     var flags: [String: String] {
-        [
+        var flags = [
             "--backup-dir": self.directory, "--backup-interval": "\(self.intervalSeconds)s",
             "--backup-retention": "\(self.retention)",
         ]
+        if self.includesVolumes { flags["--backup-volumes"] = "true" }
+        flags["--backup-key-file"] = self.keyFile
+        flags["--backup-command"] = self.command
+        return flags
     }
 
-    /// The name of a backup in a directory: `martlet-NODE-SECONDS.tar`, with the seconds since the epoch.
-    static func fileName(node: String, now: Instant) -> String { "martlet-\(node)-\(now.secondsSinceEpoch).tar" }
+    /// The name of a backup in a directory: `martlet-NODE-SECONDS.tar`, with the seconds since the epoch, and with
+    /// `.age` after it if it is encrypted.
+    static func fileName(node: String, now: Instant, isEncrypted: Bool) -> String {
+        "martlet-\(node)-\(now.secondsSinceEpoch).tar\(isEncrypted ? ".age" : "")"
+    }
 
     /// A node's backups among the names of files, the oldest first.
     static func backups(among names: [String], node: String) -> [(seconds: Int64, name: String)] {
         let prefix = "martlet-\(node)-"
-        return names.filter { $0.hasPrefix(prefix) && $0.hasSuffix(".tar") }
-            .compactMap { name in Int64(name.dropFirst(prefix.count).dropLast(4)).map { ($0, name) } }
-            .sorted { $0.seconds < $1.seconds }
+        return names.filter { $0.hasPrefix(prefix) }.compactMap { name -> (seconds: Int64, name: String)? in
+            guard let suffix = [".tar", ".tar.age"].first(where: { name.hasSuffix($0) }) else { return nil }
+            return Int64(name.dropFirst(prefix.count).dropLast(suffix.count)).map { ($0, name) }
+        }.sorted { $0.seconds < $1.seconds }
     }
 
-    /// Makes a backup whenever there is none from the last interval, until cancelled.
+    /// Makes a backup whenever there is none from the last interval, and hands the newest to `command` until that has
+    /// succeeded. Runs until cancelled.
     func run(of options: ClusterOptions, clock: any WallClock, logger: Logger) async throws {
         while true {
             try await clock.tick(every: .seconds(min(60, self.intervalSeconds)))
             do {
-                try await self.makeIfDue(options, now: clock.now())
+                try await self.makeIfDue(options, now: clock.now(), logger: logger)
             } catch  where !Task.isCancelled {
                 logger.error("scheduled backup failed", metadata: [LogKey.error: "\(error)"])
+            }
+            do {
+                try await self.handOverNewest(node: options.nodeName, clock: clock)
+            } catch  where !Task.isCancelled {
+                logger.error("--backup-command failed", metadata: [LogKey.error: "\(error)"])
             }
         }
     }
 
-    private func makeIfDue(_ options: ClusterOptions, now: Instant) async throws {
+    private func makeIfDue(_ options: ClusterOptions, now: Instant, logger: Logger) async throws {
         try Files.makeDirectories(self.directory, mode: 0o700)
         let backups = Self.backups(among: try Files.names(in: self.directory), node: options.nodeName)
         // One from a clock that was ahead holds up none.
         let recent = (now.secondsSinceEpoch - self.intervalSeconds + 1)...now.secondsSinceEpoch
         guard !backups.contains(where: { recent.contains($0.seconds) }) else { return }
+        var arguments = ["backup", self.directory, "--data-dir", options.dataDirectory]
+        if self.includesVolumes { arguments.append("--volumes") }
+        if let keyFile { arguments += ["--key-file", keyFile] }
         // In a process of its own, whose blocking writes and whose memory are not the API server's.
-        try await Program(path: Program.ownPath).run(["backup", self.directory, "--data-dir", options.dataDirectory])
+        let output = try await Program(path: Program.ownPath).output(arguments)
+        for line in output.split(separator: "\n") where line.hasPrefix(Self.warningPrefix) {
+            logger.warning("scheduled backup needs attention", metadata: ["reason": "\(line)"])
+        }
         for old in backups.dropLast(self.retention - 1) { try Files.remove("\(self.directory)/\(old.name)") }
+    }
+
+    /// Runs `command` unless it has succeeded for the newest backup, which a file remembers across restarts.
+    func handOverNewest(node: String, clock: any WallClock) async throws {
+        guard let command, Files.exists(self.directory) else { return }
+        let backups = Self.backups(among: try Files.names(in: self.directory), node: node)
+        let record = SavedLines(path: "\(self.directory)/.handed-over-\(node)")
+        guard let newest = backups.last(where: { $0.seconds <= clock.now().secondsSinceEpoch })?.name,
+            record.lines != [newest]
+        else { return }
+        // timeout(1) ends the command's children, too.
+        let limit = ["--kill-after=10", "\(max(self.intervalSeconds, Self.commandSecondsMin))"]
+        try await Program.required("timeout").run(
+            limit + ["/bin/sh", "-c", command, "sh", "\(self.directory)/\(newest)"]
+        )
+        try record.write([newest])
     }
 }

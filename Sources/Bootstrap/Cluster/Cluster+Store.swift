@@ -33,11 +33,17 @@ extension Cluster {
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
+            if self.options.endpoint != nil {
+                let watch = FullDiskWatch(options: self.options, member: member)
+                group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
+            }
             group.addTask {
                 if self.options.endpoint != nil {
                     try await self.console.step("quorum") { try await self.becomeVoter(member) }
                 }
-                try await EncryptionKeys.prepare(self.layout.encryption, for: member)
+                try await StoreError.retrying(clock: self.clock, logger: self.logger) {
+                    try await EncryptionKeys.prepare(self.layout.encryption, for: member)
+                }
                 try await body(member)
             }
             defer { group.cancelAll() }
@@ -49,7 +55,7 @@ extension Cluster {
         self.store.set(nil)
         await member.shutdown()
         if case .failure(let error as StoreError) = result, error.isOfRemovedMember {
-            let remedy = "run `martlet reset`, and `martlet join --control-plane` to bring it back"
+            let remedy = "to bring it back, run `martlet stop` and the line that `martlet certs upload` prints there"
             throw BootstrapError(.notReady, "this control plane was removed from its cluster: \(remedy)")
         }
         try result?.get()
@@ -60,7 +66,7 @@ extension Cluster {
             throw BootstrapError(
                 .file,
                 "\(self.layout.store) holds no store: run `martlet join --control-plane` again or, if there is no "
-                    + "other control plane, `martlet reset` and `martlet restore` with a backup"
+                    + "other control plane, `martlet restore` with a backup"
             )
         }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)

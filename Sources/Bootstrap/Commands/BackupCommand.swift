@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Linux
+internal import LocalVolumes
 internal import Store
 
 /// `martlet backup`: the store, the keys and the flags in one archive.
@@ -9,12 +10,16 @@ struct BackupCommand: AsyncParsableCommand {
         commandName: "backup",
         abstract: "Save a running control plane's store, keys and flags in one verified archive.",
         discussion: """
-            Whoever can read the archive owns the cluster. Images and the data of volumes are not in it. For backups \
-            on a schedule see --backup-dir of `martlet up`, `init` and `join`.
+            Whoever can read the archive owns the cluster, unless it is encrypted. Images are not in it. Volumes are \
+            copied file by file: stop their writers first if the files must fit each other. For backups on a \
+            schedule see --backup-dir of `martlet up`, `init` and `join`.
             """
     )
 
     @Argument(help: "The file to write, or a directory to write one into.") var path: String
+    @Flag(help: "Include the local volumes and volume snapshots of this node.") var volumes = false
+    @Option(help: "Encrypt with the key in this file: one line of at least 32 random characters.")
+    var keyFile: String?
     @OptionGroup var node: InstalledNode
     @OptionGroup var logging: LoggingFlags
 
@@ -24,13 +29,28 @@ struct BackupCommand: AsyncParsableCommand {
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
             throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
         }
-        let name = BackupSchedule.fileName(node: options.nodeName, now: SystemWallClock().now())
+        let key = try self.keyFile.map(BackupKey.init)
+        let name = BackupSchedule.fileName(
+            node: options.nodeName,
+            now: SystemWallClock().now(),
+            isEncrypted: key != nil
+        )
         let path = Files.kind(of: "\(self.path)/.") == .directory ? "\(self.path)/\(name)" : self.path
         // It is renamed into place, which would replace a device such as /dev/stdout.
         guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: path)) else {
             throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
         }
-        let archive = try await BackupArchive.make(at: path, of: options, store: store)
-        Console().line("saved revision \(archive.revision) in \(path)")
+        let writer = BackupWriter(options: options, store: store, includesVolumes: self.volumes, key: key)
+        let (archive, hasChangedFiles) = try await writer.write(to: path)
+        let console = Console()
+        let count = archive.volumes.count { !VolumeDirectory.isSnapshot($0) }
+        let volumes = self.volumes ? " and \(count) volume\(count == 1 ? "" : "s") of the node \(options.nodeName)" : ""
+        console.line("saved revision \(archive.revision)\(volumes) in \(path)")
+        if hasChangedFiles {
+            console.line("\(BackupSchedule.warningPrefix)files in volumes changed while they were copied")
+        }
+        if !self.volumes, VolumeDirectory(root: ClusterLayout(options).volumes).holdsData {
+            console.line("The data of this node's volumes are not in it: --volumes includes them.")
+        }
     }
 }

@@ -11,8 +11,10 @@ internal import Wire
 struct CertsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certs",
-        abstract: "Check and renew certificates, rotate the CA, and upload what further control planes need.",
-        subcommands: [CheckExpiration.self, Renew.self, RotateCA.self, Upload.self]
+        abstract: "Check and renew certificates, rotate CAs and keys, and upload what further control planes need.",
+        subcommands: [
+            CheckExpiration.self, Renew.self, RotateCA.self, RotateStoreCA.self, RotateAccountKey.self, Upload.self,
+        ]
     )
 
     struct CheckExpiration: AsyncParsableCommand {
@@ -85,33 +87,94 @@ struct CertsCommand: AsyncParsableCommand {
         }
     }
 
+    private static let rotationDiscussion = """
+        In each stage all control planes restart their components, which interrupts the API for some seconds; \
+        containers go on. After an interruption, the command finishes that stage and does not begin the next.
+        """
+
+    /// Carries out a stage, and prints what `text` says about it.
+    private static func rotate(
+        _ subject: KeyRotation.Subject,
+        of options: ClusterOptions,
+        text: (KeyRotation.Stage) -> String
+    ) async throws {
+        try await KeyRotation(options).advance(subject, now: SystemWallClock().now()) { stage in
+            let again = stage == .retire ? "" : " Then run this command again."
+            Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text(stage))\(again)")
+        }
+    }
+
     struct RotateCA: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "rotate-ca",
             abstract: "Replace the cluster's CA and its key on all nodes, in three stages: run it once for each.",
-            discussion: """
-                In each stage all control planes start anew within their processes, which interrupts the API for some \
-                seconds; containers go on. The store's CA, the front proxy's and the service account key stay.
-                """
+            discussion: CertsCommand.rotationDiscussion
         )
 
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
             let options = try self.node.options()
-            let stage = try await KeyRotation(options).advanceAuthority(now: SystemWallClock().now())
-            let again = "Then run this command again."
-            let text =
+            try await CertsCommand.rotate(.clusterAuthority, of: options) { stage in
                 switch stage {
                 case .trust:
                     "all nodes trust the new CA beside the old one. Restart the pods that talk to the API server, and "
-                        + "copy \(options.kubeconfigPath) again to where it is used. \(again)"
+                        + "copy \(options.kubeconfigPath) again to where it is used."
                 case .sign:
                     "all nodes have certificates from the new CA. Copy \(options.kubeconfigPath) again, and have other "
-                        + "client certificates issued anew. \(again)"
+                        + "client certificates issued anew."
                 case .retire: "the old CA is no longer trusted."
                 }
-            Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text)")
+            }
+        }
+    }
+
+    struct RotateStoreCA: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rotate-store-ca",
+            abstract: "Replace the store's CA and its key, in three stages: run it once for each.",
+            discussion: CertsCommand.rotationDiscussion
+        )
+
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws {
+            let options = try self.node.options()
+            let directory = "\(ClusterLayout(options).pki)/etcd"
+            try await CertsCommand.rotate(.storeAuthority, of: options) { stage in
+                switch stage {
+                case .trust:
+                    "all control planes trust the new CA beside the old one. Give \(directory)/ca.crt to the etcd "
+                        + "clients of your own, if you have any."
+                case .sign: "all control planes have certificates from the new CA. Renew those of your etcd clients."
+                case .retire: "the old CA is no longer trusted."
+                }
+            }
+        }
+    }
+
+    struct RotateAccountKey: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rotate-sa-key",
+            abstract: "Replace the key that signs service account tokens, in three stages: run it once for each.",
+            discussion: CertsCommand.rotationDiscussion
+        )
+
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws {
+            try await CertsCommand.rotate(.serviceAccountKey, of: self.node.options()) { stage in
+                switch stage {
+                case .trust:
+                    "all API servers accept the new key beside the old one. If other systems verify these tokens, "
+                        + "let them read /openid/v1/jwks again."
+                case .sign:
+                    "new tokens are signed with the new key. Kubelets renew the tokens of pods within an hour, or a "
+                        + "day for those that last longer: wait so long, or restart the pods. Replace the tokens in "
+                        + "Secrets and those from `kubectl create token`."
+                case .retire: "tokens that the old key has signed are no longer accepted."
+                }
+            }
         }
     }
 

@@ -18,7 +18,7 @@ struct LeaveCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var node: InstalledNode
-    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var removal: RemovalFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
@@ -33,9 +33,8 @@ struct LeaveCommand: AsyncParsableCommand {
             throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
         }
         let plan = try ResetPlan(options)
-        console.line("This removes the Node \(options.nodeName) from its cluster, and for good:")
-        for line in plan.lines { console.line("  \(line)") }
-        try self.confirmation.ask(console, refusal: "nothing was removed")
+        let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
+        let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
         do {
             if let membership {
                 try await Self.leave(membership, options, console: console, logger: logger)
@@ -46,7 +45,8 @@ struct LeaveCommand: AsyncParsableCommand {
             let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
             throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
         }
-        try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger).reset()
+        try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger)
+            .reset(deletingVolumes: deletesVolumes)
     }
 
     private static func leave(
@@ -55,7 +55,7 @@ struct LeaveCommand: AsyncParsableCommand {
         console: Console,
         logger: Logger
     ) async throws {
-        let hosts = membership.others.compactMap { PeerURL($0.url)?.endpoint }
+        let hosts = membership.others.compactMap { HTTPURL(origin: $0.url)?.endpoint }
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
         try await console.step("store member") { try await membership.leave() }
         // Its kubelet would make the Node anew.

@@ -35,7 +35,7 @@ struct RecoverCommand: AsyncParsableCommand {
         console.line(
             """
             \(options.nodeName) becomes the store's only member. This loses:
-              the members \(names.joined(separator: ", ")), which must stay off until `martlet reset` has run on them
+              the members \(names.joined(separator: ", ")), which must stay off until `martlet join` has added them anew
               all writes that they acknowledged while \(options.nodeName) was off, cut off or behind
             """
         )

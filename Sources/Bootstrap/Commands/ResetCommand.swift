@@ -4,30 +4,27 @@ internal import ArgumentParser
 struct ResetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reset",
-        abstract: "Remove every trace of a cluster: processes, containers, mounts, links, rules and files.",
+        abstract: "Remove a cluster: processes, containers, mounts, links, rules and files.",
         discussion: """
             Asks before it begins, where there is a terminal to ask at. Of the directories only what Martlet made is \
-            removed; one that is no cluster's is refused.
+            removed; one that is no cluster's is refused. Local volumes that hold data stay, unless \
+            --delete-volumes is given or you confirm their deletion at the terminal.
             """
     )
 
     @OptionGroup var cluster: ClusterFlags
     @OptionGroup var logging: LoggingFlags
 
-    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var removal: RemovalFlags
 
     func run() async throws {
         let options = try self.cluster.options()
         let console = Console()
         try HostRequirements.check()
         let plan = try ResetPlan(options)
-        if !plan.lines.isEmpty {
-            console.line("This removes for good:")
-            for line in plan.lines { console.line("  \(line)") }
-            try self.confirmation.ask(console, refusal: "nothing was removed")
-        }
+        let deletesVolumes = try self.removal.ask(about: plan, heading: "This removes for good:", console: console)
         let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
-        try await teardown.leaveStore(force: self.confirmation.force)
-        try await teardown.reset()
+        try await teardown.leaveStore(force: self.removal.confirmation.force)
+        try await teardown.reset(deletingVolumes: deletesVolumes)
     }
 }

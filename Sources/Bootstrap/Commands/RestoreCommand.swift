@@ -4,62 +4,137 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Store
+internal import LocalVolumes
+internal import Logging
 internal import Wire
 
-/// `martlet restore`: a control plane from a backup, on any machine.
+/// `martlet restore`: a control plane from a backup, in place or on another machine.
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "Start a control plane from a backup, on this or on another machine.",
         discussion: """
-            It is the store's only member; further control planes join it. Address ranges, DNS domain, feature gates, \
-            the schedule of backups and the API server's flags are those of the backup.
+            A node that is on this machine is stopped with its pods, and its store and keys are moved aside. Its \
+            volumes and images stay. Volumes that only the backup has are restored. A machine that is no node of the \
+            backup's cluster takes the name of the backup's node, to which those volumes are bound.
+
+            The control plane is the store's only member; further ones join it. Address ranges, DNS domain, feature \
+            gates and the API server's flags are those of the backup.
             """
     )
 
-    /// More revisions than any cluster writes between two backups: clients that outlive it find theirs compacted.
-    private static let revisionBump: Int64 = 1_000_000_000
-
     @Argument(help: "The archive that `martlet backup` made.") var path: String
+    @Option(help: "The file with the key of an encrypted backup.") var keyFile: String?
+    @Flag(help: "Also restore the volumes that this machine still has; their present data are moved aside.")
+    var volumes = false
     @Option(help: "HOST[:PORT] in place of the backup's load balancer and virtual IP; this node's IP for neither.")
     var controlPlaneEndpoint: ControlPlaneEndpoint?
     @Option(help: "A virtual IP in place of the backup's.") var controlPlaneVip: String?
     @OptionGroup var cluster: ClusterFlags
     @OptionGroup var backup: BackupSchedule.Flags
+    @OptionGroup var confirmation: ConfirmationFlag
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
         let own = try self.cluster.options()
-        let (layout, console) = (ClusterLayout(own), Console())
-        guard !layout.hasStore, !Files.exists(layout.kubeletKubeconfig) else {
-            throw BootstrapError(.badOption, "this machine is in a cluster: `martlet reset` deletes that for good")
-        }
-        try await Preflight(options: own).checkAndClaim()
-        let snapshot = "\(layout.store).db"
+        let (console, logger) = (Console(), self.logging.logger())
+        let installed = try await self.installedNode(own)
+        let snapshot = "\(ClusterLayout(own).store).db"
         defer { try? Files.remove(snapshot) }
         let archive = try await console.step("archive") {
-            try BackupArchive(path: self.path, unpackingSnapshotTo: snapshot)
+            try BackupArchive(path: self.path, key: self.keyFile.map(BackupKey.init), unpackingSnapshotTo: snapshot)
         }
-        let flags = try self.flags(own, archive.flags)
+        let plan = try self.plan(archive, own: own, installed: installed)
+        var flags = try self.flags(self.machineFlags(own, installed), archive.flags, installed: installed)
+        flags["--node-name"] = plan.nodeName
         let options = try ClusterOptions(flags: flags)
         if options.endpoint != nil { try options.checkIsOnNetwork() }
-        try await Preflight(options: options).checkAndClaim()
-        try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
-        try archive.keys.write(to: layout.pki)
-        var restore = StoreRestore(path: snapshot, dataDirectory: layout.store)
-        restore.revisionBump = Self.revisionBump
-        restore.identity.name = options.nodeName
-        restore.identity.peerURLs = [options.storePeerURL]
-        restore.identity.initialCluster = "\(options.nodeName)=\(options.storePeerURL)"
-        restore.identity.clusterToken = BootstrapToken().text
-        _ = try await console.step("revision \(archive.revision)") { try restore.run() }
-        try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
-        let others = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: self.logging.logger())
-        {
-            try await $0.list(CoreV1.Node.self).items.map(\.metadata.name).filter { $0 != options.nodeName }
+        if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
+            console.line("This machine takes the backup's node name \(plan.nodeName); --node-name chooses another.")
         }
+        if let installed { try await self.confirmReplacing(installed, console: console, logger: logger) }
+        try await Restoration(
+            archive: archive,
+            snapshot: snapshot,
+            plan: plan,
+            flags: flags,
+            installed: installed,
+            console: console,
+            logger: logger
+        ).run(as: options)
+        try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(options.upArguments)
+        try await Self.report(plan, options, console: console, logger: logger)
+    }
+
+    /// The options of the node on this machine. Without one, the machine is checked and its directories are claimed.
+    private func installedNode(_ own: ClusterOptions) async throws -> ClusterOptions? {
+        let layout = ClusterLayout(own)
+        let installed = try? InstalledNode.options(in: own.dataDirectory)
+        guard installed?.localNodes == nil else {
+            let remedy = "restore one of its control planes with `martlet node exec`, or choose another --data-dir"
+            throw BootstrapError(.badOption, "\(own.dataDirectory) holds a cluster of --nodes: \(remedy)")
+        }
+        // A marker that is lost or cannot be read any more must not keep the node from being stopped.
+        if Files.exists(layout.pki) || layout.hasStore { return installed ?? own }
+        if let installed, ProcessLock.holder(path: ClusterLayout(installed).pidFile) != nil { return installed }
+        try await Preflight(options: own, replacesCluster: true).checkAndClaim()
+        return nil
+    }
+
+    private func plan(_ archive: BackupArchive, own: ClusterOptions, installed: ClusterOptions?) throws -> RestorePlan {
+        let layout = ClusterLayout(own)
+        // The one key that no rotation changes tells a cluster from a new one that was started on this machine.
+        let name = "\(ClusterAuthority.frontProxy.rawValue).key"
+        let isMember =
+            installed?.isWorker == true || (try? KeyFile.read("\(layout.pki)/\(name)")) == archive.keys.files[name]
+        return try RestorePlan(
+            formerName: archive.flags["--node-name"] ?? own.nodeName,
+            givenName: self.cluster.nodeName == nil ? nil : own.nodeName,
+            ownName: isMember ? installed?.nodeName : nil,
+            saved: archive.volumes,
+            present: VolumeDirectory(root: layout.volumes).items(),
+            replacesVolumes: self.volumes
+        )
+    }
+
+    /// Throws while other control planes go on with the cluster, which would then exist twice.
+    private func confirmReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
+        if let membership = try? StoreMembership(installed, logger: logger), !membership.others.isEmpty {
+            let names = membership.others.map(\.name).sorted().joined(separator: ", ")
+            guard await membership.healthyCount(of: membership.others.map(\.url)) == 0 else {
+                throw BootstrapError(
+                    .badOption,
+                    "the store has a quorum, so nothing was changed. To take the whole cluster back to the backup, "
+                        + "run `martlet stop` on \(names) first. To repair only this control plane, run `martlet stop` "
+                        + "here, and the line that `martlet certs upload` prints there"
+                )
+            }
+            console.line("The control planes \(names) must stay off until `martlet join` has added them anew.")
+        }
+        console.line("This stops \(installed.nodeName) with its pods, and takes all objects back to the backup.")
+        try self.confirmation.ask(console, refusal: "nothing was changed")
+    }
+
+    /// Says what the operator has to know about the restored cluster's volumes, backups and other nodes.
+    private static func report(
+        _ plan: RestorePlan,
+        _ options: ClusterOptions,
+        console: Console,
+        logger: Logger
+    ) async throws {
+        let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+            (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
+        }
+        if !plan.kept.isEmpty {
+            console.line("The volumes on this machine kept their present data; --volumes takes the backup's instead.")
+        }
+        let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
+        for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
+        if let path = options.backupSchedule?.keyFile, !Files.exists(path) {
+            console.line("Warning: scheduled backups fail until their key is in \(path).")
+        }
+        let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         guard !others.isEmpty else { return }
         console.line(
             """
@@ -73,15 +148,38 @@ struct RestoreCommand: AsyncParsableCommand {
         )
     }
 
+    /// The flags that describe this machine: those of the command line, and for the rest those of its present node.
+    private func machineFlags(_ own: ClusterOptions, _ installed: ClusterOptions?) -> [String: String] {
+        guard let installed else { return own.flags }
+        let given = Set(CommandLine.arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
+        let present = installed.flags
+        var flags = own.flags
+        for name in own.flags.keys where !given.contains(name[...]) && !ClusterOptions.clusterWideFlags.contains(name) {
+            flags[name] = present[name] ?? flags[name]
+        }
+        if installed.hasCloudProvider, !given.contains("--cloud-provider") { flags["--cloud-provider"] = "external" }
+        return flags
+    }
+
     /// The flags to save: this machine's, and over them those that all of the backup's control planes had.
-    private func flags(_ own: ClusterOptions, _ saved: [String: String]) throws -> [String: String] {
+    private func flags(
+        _ own: [String: String],
+        _ saved: [String: String],
+        installed: ClusterOptions?
+    ) throws -> [String: String] {
         let former = try ClusterOptions(flags: saved)
-        var flags = own.flags.merging(former.controlPlaneFlags) { _, former in former }
+        var flags = own.merging(former.controlPlaneFlags) { _, former in former }
         flags.merge(saved.filter { ClusterOptions.clusterWideFlags.contains($0.key) }) { _, former in former }
-        flags.merge(try (self.backup.schedule() ?? former.backupSchedule)?.flags ?? [:]) { _, own in own }
+        let schedule = try self.backup.schedule() ?? installed?.backupSchedule ?? former.backupSchedule
+        flags.merge(schedule?.flags ?? [:]) { _, own in own }
         flags["--has-store"] = "true"
+        // A node keeps an address that was saved for it, as long as the machine has it.
+        let pinned = SavedFlags(dataDirectory: self.cluster.dataDir).flags
+        let isThere = try installed.map { try HostLinks().link(withAddress: $0.nodeAddress) != nil } ?? false
+        let address =
+            self.cluster.nodeIP ?? (isThere && installed?.families == former.families ? pinned["--node-ip"] : nil)
         // The node's address is of the backup's IP family, which may not be this machine's first.
-        flags["--node-ip"] = self.cluster.nodeIP
+        flags["--node-ip"] = address
         let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
         flags["--node-ip"] = node.flags["--node-ip"]
         if self.controlPlaneEndpoint != nil || self.controlPlaneVip != nil {
@@ -90,7 +188,7 @@ struct RestoreCommand: AsyncParsableCommand {
                 self.controlPlaneEndpoint?.description
                 ?? self.controlPlaneVip.map { "\($0.asURLHost):\(former.securePort)" }
         } else if former.endpoint == nil {
-            flags["--node-ip"] = self.cluster.nodeIP
+            flags["--node-ip"] = address
         } else if former.endpoint == former.ownEndpoint {
             flags["--control-plane-endpoint"] = node.ownEndpoint.description
         }

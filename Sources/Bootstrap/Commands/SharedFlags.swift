@@ -42,10 +42,35 @@ struct ConfirmationFlag: ParsableArguments {
     )
     var force = false
 
+    /// True if there is a person to ask, who has not said to go without questions.
+    var isInteractive: Bool { !self.force && isatty(STDIN_FILENO) != 0 }
+
     /// Asks where there is a terminal to ask at; throws `refusal` unless the answer is yes.
     func ask(_ console: Console, refusal: String) throws {
-        guard self.force || isatty(STDIN_FILENO) == 0 || console.confirm("Are you sure you want to proceed?") else {
+        guard !self.isInteractive || console.confirm("Are you sure you want to proceed?") else {
             throw BootstrapError(.badOption, refusal)
         }
+    }
+}
+
+/// The flags of the commands that remove a node from this machine.
+struct RemovalFlags: ParsableArguments {
+    @OptionGroup var confirmation: ConfirmationFlag
+    @Flag(help: "Also delete the local volumes that hold data; --force alone keeps them.") var deleteVolumes = false
+
+    /// Says what goes, and asks where there is a terminal; throws unless the answer is yes.
+    /// - Returns: true if the volumes that hold data are to go too.
+    func ask(about plan: ResetPlan, heading: String, console: Console) throws -> Bool {
+        let lines = plan.lines + (self.deleteVolumes ? plan.volumeLines : [])
+        if !lines.isEmpty {
+            console.line(heading)
+            for line in lines { console.line("  \(line)") }
+            try self.confirmation.ask(console, refusal: "nothing was removed")
+        }
+        guard !self.deleteVolumes, !plan.volumes.isEmpty, self.confirmation.isInteractive else {
+            return self.deleteVolumes
+        }
+        for line in plan.volumeLines { console.line("  \(line)") }
+        return console.confirm("Delete these volumes for good, too?")
     }
 }

@@ -34,7 +34,11 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var target: Target
 
         func run() async throws {
-            _ = try await self.target.checked(Console())
+            let upgrade = try await self.target.checked(Console())
+            guard try await !upgrade.keepsVersion() else {
+                let effect = "`martlet upgrade apply` would only restart it with \(upgrade.program)"
+                return Console().line("This node runs that version already: \(effect).")
+            }
             Console().line("The upgrade is possible: `martlet upgrade apply` carries it out.")
         }
     }

@@ -4,6 +4,8 @@ internal import Linux
 ///
 ///     made                          or `found`, where the directory was there before the cluster
 ///     --data-dir /var/lib/martlet   one line a flag
+///
+/// Where `martlet reset` has kept volumes, the line `only volumes` takes the place of the flags.
 struct DirectoryMarker: Equatable, Sendable {
     static let fileName = ".martlet"
 
@@ -11,6 +13,8 @@ struct DirectoryMarker: Equatable, Sendable {
     var wasMade: Bool
     /// The flags of `martlet up`, by name; empty where an earlier version wrote none.
     var flags: [String: String]
+    /// True if the cluster is gone, and only its volumes are left.
+    var hasOnlyVolumes = false
 
     init(wasMade: Bool, flags: [String: String]) {
         self.wasMade = wasMade
@@ -22,6 +26,7 @@ struct DirectoryMarker: Equatable, Sendable {
         let lines = text.split(separator: "\n")
         self.wasMade = lines.first == "made"
         self.flags = [:]
+        self.hasOnlyVolumes = lines.contains("only volumes")
         for line in lines where line.hasPrefix("--") {
             let parts = line.split(separator: " ", maxSplits: 1)
             self.flags[String(parts[0])] = parts.count > 1 ? String(parts[1]) : ""
@@ -30,7 +35,7 @@ struct DirectoryMarker: Equatable, Sendable {
 
     var text: String {
         let lines = self.flags.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)\n" }
-        return (self.wasMade ? "made\n" : "found\n") + lines.joined()
+        return (self.wasMade ? "made\n" : "found\n") + (self.hasOnlyVolumes ? "only volumes\n" : lines.joined())
     }
 
     /// The marker of a directory; nil where there is none.

@@ -90,15 +90,15 @@ extension OwnedDirectory {
             flag: "--data-dir",
             path: options.dataDirectory,
             mode: 0o700,
-            summary: "the cluster's objects, keys, images, volumes and logs",
+            summary: "the cluster's objects, keys, images and logs",
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
-                "api-servers", "store-members", "before-upgrade", "nodes", "volumes",
+                "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
             signs: ["pki/ca.key", "store/identity", "images/blobs/sha256"],
-            prepared: ["pki", "manifests"]
+            prepared: ["pki", "manifests", "volumes"]
         )
     }
 

@@ -1,6 +1,5 @@
 internal import Core
 internal import Identity
-internal import Linux
 internal import Logging
 internal import Store
 internal import Transport
@@ -48,7 +47,7 @@ struct StoreMembership: Sendable {
         of urls: [String]? = nil,
         _ body: (EtcdStore) async throws -> Result
     ) async throws -> Result {
-        let endpoints = (urls ?? []).compactMap { PeerURL($0)?.endpoint }
+        let endpoints = (urls ?? []).compactMap { HTTPURL(origin: $0)?.endpoint }
         let own = HTTPEndpoint.tcp(host: "127.0.0.1", port: self.options.storePort)
         let client = try EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
         do {
@@ -85,10 +84,8 @@ struct StoreMembership: Sendable {
                 }
             }
         }
-        if self.layout.hasStore {
-            try Files.removeTree("\(self.layout.store).replaced")
-            try Files.rename(self.layout.store, to: "\(self.layout.store).replaced")
-        }
+        let directory = try StoreDirectory(self.layout)
+        try directory.moveOut(to: directory.aside(now: SystemWallClock().now()))
         var cluster = ClusterConfiguration(identity)
         cluster.isNew = false
         cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }

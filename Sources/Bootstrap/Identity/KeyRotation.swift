@@ -6,9 +6,9 @@ internal import KubernetesClient
 internal import Logging
 internal import Wire
 
-/// The end of a node's life because its CA bundle has changed.
+/// The end of a node's life because a CA bundle or the service account keys have changed.
 struct AuthorityRotated: Error, CustomStringConvertible {
-    var description: String { "the cluster's CA was rotated" }
+    var description: String { "the cluster's keys were rotated" }
 }
 
 /// Changes `SharedKeys` on all nodes of a running cluster, one generation at a time.
@@ -22,14 +22,25 @@ struct KeyRotation: Sendable {
     /// The generation of a control plane's shared keys.
     static let generationAnnotation = "martlet.io/keys-generation"
     private static let timeout = Duration.seconds(90)
+    private static let afterPublishing = "nodes follow when they are back: run this command again to finish"
 
-    /// A step in the rotation of the cluster's CA.
+    /// A CA or key that is rotated in stages. The value names it in the ConfigMap's annotations.
+    enum Subject: String, CaseIterable {
+        case clusterAuthority = "ca"
+        case storeAuthority = "store-ca"
+        case serviceAccountKey = "sa-key"
+
+        /// The annotation `STAGE GENERATION`, which a stage has from its publication until it was reported as done.
+        fileprivate var annotation: String { "martlet.io/unfinished-\(self.rawValue)" }
+    }
+
+    /// A step in the rotation of a `Subject`.
     enum Stage: Int, CaseIterable {
-        /// The new CA is trusted, and the old one still signs.
+        /// The new key is trusted, and the old one still signs.
         case trust = 1
-        /// The new CA signs, and the old one is still trusted.
+        /// The new key signs, and the old one is still trusted.
         case sign
-        /// The old CA is no longer trusted.
+        /// The old key is no longer trusted.
         case retire
     }
 
@@ -41,6 +52,8 @@ struct KeyRotation: Sendable {
             let remedy = "`martlet stop` and `martlet init` make it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
         }
+        // A worker is told so at once, instead of waiting for keys that it never gets.
+        _ = try SharedKeys(directory: ClusterLayout(options).pki)
         self.options = options
     }
 
@@ -51,90 +64,182 @@ struct KeyRotation: Sendable {
         var names: [String] = []
         for isPrimary in [false, true] {
             let rotated = try EncryptionFile.rotated(yaml, isPrimary: isPrimary) { secret }
-            (keys.files[SharedKeys.encryptionName], names) = rotated
-            try await self.publish(&keys)
+            var files = keys.files
+            (files[SharedKeys.encryptionName], names) = rotated
+            keys = try await self.publish(files, after: keys)
         }
         return names
     }
 
-    /// Carries out the next stage of the CA's rotation, and returns it.
-    func advanceAuthority(now: Instant) async throws -> Stage {
-        var keys = try await self.settledKeys()
-        let stage = try Self.advance(&keys.files, now: now)
-        try await self.publish(&keys)
-        return stage
+    /// Carries out the next stage of a rotation, or finishes one that was interrupted, and calls `report` with it.
+    ///
+    /// The operator has work to do between the stages, so none begins before the last one has been reported.
+    func advance(_ subject: Subject, now: Instant, report: (Stage) -> Void) async throws {
+        let stage: Stage
+        if let unfinished = try await self.unfinishedStage(of: subject) {
+            stage = unfinished.stage
+            _ = try await self.settledKeys(from: unfinished.generation, otherwise: Self.afterPublishing)
+        } else {
+            var keys = try await self.settledKeys()
+            let current = keys
+            stage = try await Self.advance(subject, in: &keys.files, now: now)
+            let note = [subject.annotation: "\(stage.rawValue) \(current.generation + 1)"]
+            try await self.publish(keys.files, after: current, annotations: note)
+        }
+        report(stage)
+        let patch: JSONValue = ["metadata": ["annotations": .object(JSONObject(byKey: [subject.annotation: .null]))]]
+        let (key, bytes) = (Self.configMap, patch.encoded)
+        try await self.repeating(otherwise: "the next run of this command will report this stage again") {
+            try await self.withClient { client in
+                _ = try await client.patch(
+                    CoreV1.ConfigMap.self,
+                    namespace: key.namespace,
+                    name: key.name,
+                    patchType: .merge,
+                    bytes: bytes
+                )
+            }
+        }
     }
 
-    /// Changes the files by one stage. The first CA of `ca.crt` is the one that signs.
-    static func advance(_ files: inout [String: String], now: Instant) throws -> Stage {
-        let bundle = try PublicKeyPin.all(in: files["ca.crt"] ?? "").map(\.certificatePEM)
+    /// Changes the files by one stage.
+    static func advance(_ subject: Subject, in files: inout [String: String], now: Instant) async throws -> Stage {
+        switch subject {
+        case .clusterAuthority: try Self.advance(authority: .cluster, in: &files, now: now)
+        case .storeAuthority: try Self.advance(authority: .store, in: &files, now: now)
+        case .serviceAccountKey: try await Self.advanceAccountKey(in: &files)
+        }
+    }
+
+    /// The first CA of a bundle is the one that signs.
+    private static func advance(
+        authority: ClusterAuthority,
+        in files: inout [String: String],
+        now: Instant
+    ) throws -> Stage {
+        let name = authority.rawValue
+        let bundle = try PublicKeyPin.all(in: files["\(name).crt"] ?? "").map(\.certificatePEM)
         let signer = bundle.first ?? ""
-        if files.removeValue(forKey: "ca-previous.crt") != nil {
-            files["ca.crt"] = signer
+        if files.removeValue(forKey: "\(name)-previous.crt") != nil {
+            files["\(name).crt"] = signer
             return .retire
         }
-        if let next = files.removeValue(forKey: "ca-next.crt") {
-            files["ca.key"] = files.removeValue(forKey: "ca-next.key")
-            (files["ca.crt"], files["ca-previous.crt"]) = (next + signer, signer)
+        if let next = files.removeValue(forKey: "\(name)-next.crt") {
+            files["\(name).key"] = files.removeValue(forKey: "\(name)-next.key")
+            (files["\(name).crt"], files["\(name)-previous.crt"]) = (next + signer, signer)
             return .sign
         }
         guard bundle.count == 1 else {
-            throw BootstrapError(.badOption, "ca.crt is a bundle of your own: only its issuer can replace that CA")
+            throw BootstrapError(.badOption, "\(name).crt is a bundle of your own: only its issuer can replace that CA")
         }
-        let next = try ClusterAuthority.cluster.makeSuccessor(now: now)
-        (files["ca-next.crt"], files["ca-next.key"]) = (next.certificatePEM, next.privateKeyPEM)
-        files["ca.crt"] = signer + next.certificatePEM
+        let next = try authority.makeSuccessor(now: now)
+        (files["\(name)-next.crt"], files["\(name)-next.key"]) = (next.certificatePEM, next.privateKeyPEM)
+        files["\(name).crt"] = signer + next.certificatePEM
         return .trust
     }
 
-    /// This machine's keys, once all nodes use them.
-    private func settledKeys() async throws -> SharedKeys {
-        let keys = try SharedKeys(directory: ClusterLayout(self.options).pki)
-        try await self.waitForNodes(toUse: keys, otherwise: "nothing was changed")
-        return keys
+    private static func advanceAccountKey(in files: inout [String: String]) async throws -> Stage {
+        if files.removeValue(forKey: SharedKeys.previousAccountKeyName) != nil { return .retire }
+        guard let next = files.removeValue(forKey: SharedKeys.nextAccountKeyName) else {
+            files[SharedKeys.nextAccountKeyName] = try await ServiceAccountKey().privateKeyPEM
+            return .trust
+        }
+        let previous = try await ServiceAccountKey(privateKeyPEM: files["sa.key"] ?? "")
+        files[SharedKeys.previousAccountKeyName] = previous.publicKeyPEM
+        files["sa.key"] = next
+        files["sa.pub"] = try await ServiceAccountKey(privateKeyPEM: next).publicKeyPEM
+        return .sign
     }
 
-    private func publish(_ keys: inout SharedKeys) async throws {
-        keys.generation += 1
-        let key = CertificateKey(derivedFrom: keys.files["etcd/ca.key"] ?? "")
+    /// The stage that was published but not reported as done, by this or by another control plane.
+    private func unfinishedStage(of subject: Subject) async throws -> (stage: Stage, generation: Int)? {
+        let key = Self.configMap
+        let note = try await self.repeating(otherwise: "nothing was changed") {
+            try await self.withClient { client -> String? in
+                do {
+                    let published = try await client.get(
+                        CoreV1.ConfigMap.self,
+                        namespace: key.namespace,
+                        name: key.name
+                    )
+                    return published.metadata.annotations[subject.annotation]
+                } catch let error as StatusError where error.isNotFound {
+                    return nil
+                }
+            }
+        }
+        let numbers = (note ?? "").split(separator: " ").compactMap { Int($0) }
+        guard numbers.count == 2, let stage = Stage(rawValue: numbers[0]) else { return nil }
+        return (stage, numbers[1])
+    }
+
+    /// Publishes the generation after `current`, and returns it once all nodes use it.
+    @discardableResult
+    private func publish(
+        _ files: [String: String],
+        after current: SharedKeys,
+        annotations: [String: String] = [:]
+    ) async throws -> SharedKeys {
+        var keys = current
+        keys.files = files
+        keys.generation = current.generation + 1
+        // The control planes do not have the new key of the store's CA before they have opened this.
+        let key = CertificateKey(derivedFrom: current.files["etcd/ca.key"] ?? "")
         var wanted = CoreV1.ConfigMap()
         (wanted.metadata.namespace, wanted.metadata.name) = (Self.configMap.namespace, Self.configMap.name)
+        wanted.metadata.annotations = annotations
         wanted.binaryData = try keys.sealed(with: key)
         try await self.withClient { [wanted, generation = keys.generation] client in
             try await UploadedCertificates.delete(client)
             let kept = try await DefaultObjects.keep(wanted, client, cache: nil) { found in
+                guard SharedKeys(found, sealedWith: key)?.generation ?? 0 < generation else { return found }
                 var next = found
-                let isAhead = SharedKeys(found, sealedWith: key)?.generation ?? 0 >= generation
-                if !isAhead { next.binaryData = wanted.binaryData }
+                next.binaryData = wanted.binaryData
+                next.metadata.annotations.merge(annotations) { _, new in new }
                 return next
             }
             guard kept.binaryData == wanted.binaryData else {
                 throw BootstrapError(.notReady, "another rotation is under way: run this command again")
             }
         }
-        try await self.waitForNodes(toUse: keys, otherwise: "they follow when they are back")
+        return try await self.settledKeys(from: keys.generation, otherwise: Self.afterPublishing)
     }
 
-    private func waitForNodes(toUse keys: SharedKeys, otherwise consequence: String) async throws {
-        let wanted = [
-            Self.bundleAnnotation: HashName.sha256(keys.authorityPEM), Self.generationAnnotation: "\(keys.generation)",
-        ]
+    /// This machine's keys, once they are of that generation or a later one, and all nodes use them.
+    private func settledKeys(
+        from generation: Int = 0,
+        otherwise consequence: String = "nothing was changed"
+    ) async throws -> SharedKeys {
+        let directory = ClusterLayout(self.options).pki
+        return try await self.repeating(otherwise: consequence) {
+            guard try SharedKeys.generation(in: directory) >= generation else {
+                throw BootstrapError(.notReady, "this control plane has not received the new keys")
+            }
+            let keys = try SharedKeys(directory: directory)
+            let wanted = [
+                Self.bundleAnnotation: HashName.sha256(keys.authorityPEM),
+                Self.generationAnnotation: "\(keys.generation)",
+            ]
+            let behind = try await self.withClient { try await $0.list(CoreV1.Node.self).items }.filter { node in
+                wanted.contains { node.metadata.annotations[$0.key] ?? $0.value != $0.value }
+            }
+            if behind.isEmpty { return keys }
+            let names = behind.map(\.metadata.name).joined(separator: ", ")
+            throw BootstrapError(.notReady, "the nodes \(names) use other keys: start them, or delete their Nodes")
+        }
+    }
+
+    /// Repeats `body` until it succeeds or the time is up: API servers start anew, and the kubeconfig changes.
+    private func repeating<Value>(otherwise consequence: String, _ body: () async throws -> Value) async throws -> Value
+    {
         let clock = SystemWallClock()
         let deadline = clock.steady() + Self.timeout
         while true {
-            var problem: String
             do {
-                // With a new client each time: the API server starts anew, and the kubeconfig changes.
-                let behind = try await self.withClient { try await $0.list(CoreV1.Node.self).items }.filter { node in
-                    wanted.contains { node.metadata.annotations[$0.key] ?? $0.value != $0.value }
-                }
-                if behind.isEmpty { return }
-                let names = behind.map(\.metadata.name).joined(separator: ", ")
-                problem = "the nodes \(names) use other keys: start them, or delete their Nodes"
+                return try await body()
             } catch {
-                problem = "\(error)"
+                guard clock.steady() < deadline else { throw BootstrapError(.notReady, "\(error); \(consequence)") }
             }
-            guard clock.steady() < deadline else { throw BootstrapError(.notReady, "\(problem); \(consequence)") }
             try await clock.sleep(for: .milliseconds(250))
         }
     }

@@ -13,8 +13,15 @@ struct SharedKeys: Hashable, Sendable {
     static let requiredNames =
         ClusterAuthority.allCases.flatMap { ["\($0.rawValue).crt", "\($0.rawValue).key"] }
         + ["sa.key", Self.encryptionName]
-    static let names =
-        Self.requiredNames + ["sa.pub", "ca-next.crt", "ca-next.key", "ca-previous.crt", Self.generationName]
+    /// The files whose keys verify the tokens of service accounts beside `sa.key`, while that is rotated.
+    static let (nextAccountKeyName, previousAccountKeyName) = ("sa-next.key", "sa-previous.pub")
+    /// The generation is the last, so that it is written when all others are.
+    static let names: [String] = {
+        let authorities = [ClusterAuthority.cluster, .store].map(\.rawValue)
+        let rotating = authorities.flatMap { ["\($0)-next.crt", "\($0)-next.key", "\($0)-previous.crt"] }
+        let accounts = ["sa.pub", Self.nextAccountKeyName, Self.previousAccountKeyName]
+        return Self.requiredNames + rotating + accounts + [Self.generationName]
+    }()
     /// All of them in one file, while they are being written: a key and its certificate must change together.
     private static let journalName = "shared-keys.pending"
 
@@ -62,6 +69,12 @@ struct SharedKeys: Hashable, Sendable {
 
     static func generation(in directory: String) throws -> Int {
         try KeyFile.read("\(directory)/\(Self.generationName)").flatMap { Int($0) } ?? 0
+    }
+
+    /// The texts of the files in a `pki/` whose change takes effect only when the control plane starts anew.
+    static func textsReadAtStart(in directory: String) throws -> [String?] {
+        let names = ["ca.crt", "etcd/ca.crt", "sa.key", Self.nextAccountKeyName, Self.previousAccountKeyName]
+        return try names.map { try KeyFile.read("\(directory)/\($0)") }
     }
 
     /// Makes a `pki/` hold these files. After a crash `finishWriting` does the rest.

@@ -11,6 +11,9 @@ struct SavedFlags {
     /// The saved arguments; none on a machine that neither command has set up.
     var arguments: [String] { self.file.lines }
 
+    /// The saved flags by name.
+    var flags: [String: String] { Self.flags(in: self.arguments.joined(separator: "\n")) }
+
     static func arguments(_ flags: [String: String]) -> [String] {
         flags.filter { !$0.value.isEmpty }.map { "\($0.key)=\($0.value)" }.sorted()
     }

@@ -28,6 +28,8 @@ struct Preflight {
     let options: ClusterOptions
     /// The problems that a command has found itself.
     var found: [Check: [String]] = [:]
+    /// True if the cluster on this machine is about to be replaced, so that its flags do not count.
+    var replacesCluster = false
 
     /// Refuses what cannot work before anything is written, and takes the cluster's directories.
     func checkAndClaim() async throws {
@@ -54,7 +56,7 @@ struct Preflight {
         try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
         _ = try SchedulerSettings(self.options)
         // Services, certificates and running pods have addresses of the old range.
-        try self.options.checkUnchanged(["--service-cidr"])
+        if !self.replacesCluster { try self.options.checkUnchanged(["--service-cidr"]) }
     }
 
     /// The checks of a machine that is about to become a node of several; a later start does without them.

@@ -16,25 +16,31 @@ struct ClusterTeardown {
 
     /// `martlet stop`: the data stay.
     func stop(includingPods: Bool) async throws {
+        guard includingPods || self.localCluster != nil else {
+            try await self.endProcesses(ClusterLayout(self.options))
+            return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
+        }
+        try await self.stopWithPods()
+        self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
+    }
+
+    /// Ends the node's process and its pods, which get their grace period.
+    func stopWithPods() async throws {
         let layout = ClusterLayout(self.options)
         if let cluster = self.localCluster {
             try await self.console.step("pods of the nodes") { try await cluster.stopPods() }
         }
         try await self.endProcesses(layout)
-        guard includingPods || self.localCluster != nil else {
-            return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
-        }
         let lock = Self.lock(layout)
         try await self.console.step("pods") {
             try await RuntimeShutdown.run(self.options.runtimeConfiguration, logger: self.logger)
         }
         try await self.restoreHost(layout)
-        self.console.line("Stopped. `martlet up` starts the cluster and its pods again.")
         withExtendedLifetime(lock) {}
     }
 
-    /// `martlet reset`: nothing stays.
-    func reset() async throws {
+    /// `martlet reset`: nothing stays but the volumes that hold data, unless those are to go too.
+    func reset(deletingVolumes: Bool) async throws {
         let layout = ClusterLayout(self.options)
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
@@ -42,7 +48,7 @@ struct ClusterTeardown {
             try await RuntimeReset.run(self.options.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
         try await self.restoreHost(layout)
-        let left = try await self.console.step("files") { try self.removeFiles() }
+        let left = try await self.console.step("files") { try self.removeFiles(deletingVolumes: deletingVolumes) }
         for line in left { self.console.line(line) }
         if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
         withExtendedLifetime(lock) {}
@@ -84,7 +90,10 @@ struct ClusterTeardown {
     }
 
     /// The options of the last start, if they can still be read.
-    private var installed: ClusterOptions? { self.plan.parts.first.flatMap { try? .init(flags: $0.marker.flags) } }
+    private var installed: ClusterOptions? {
+        guard let marker = self.plan.parts.first?.marker, !marker.hasOnlyVolumes else { return nil }
+        return try? ClusterOptions(flags: marker.flags)
+    }
 
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
 
@@ -135,35 +144,51 @@ struct ClusterTeardown {
     }
 
     /// - Returns: a line for each thing that stays.
-    private func removeFiles() throws -> [String] {
+    private func removeFiles(deletingVolumes: Bool) throws -> [String] {
+        // Pods may have written their first data since the plan was made.
+        let kept = deletingVolumes ? [] : ResetPlan.volumes(of: self.options)
         if let kubeconfig = self.plan.kubeconfig {
             try Files.remove(kubeconfig)
             if self.options.suffix.isEmpty { rmdir("/etc/martlet") }
         }
         try KubeletLink(self.options)?.remove()
+        let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         // The directory for state may lie in the one for data.
-        let left = try self.plan.parts.reversed().flatMap { try $0.remove() }
+        let left =
+            try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
+            + kept.map { "\($0) stays, because it holds data. To delete them: martlet reset --delete-volumes \(flags)" }
         return left + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])
     }
 }
 
 extension ResetPlan.Part {
     /// Removes what is the cluster's, and then the directory, if it came with the cluster.
-    /// - Returns: a line for each thing that stays.
-    func remove() throws -> [String] {
+    /// - Parameter volumes: the directories that stay, by their real paths.
+    /// - Returns: a line for each other thing that stays.
+    func remove(keeping volumes: [String] = []) throws -> [String] {
         let place = self.directory.place
         let mounts = try LinuxSystemCalls().mountTable().entries(below: place).map(\.target)
-        let removal = TreeRemoval(mountPoints: Set(mounts))
+        let removal = TreeRemoval(mountPoints: Set(mounts), kept: Set(volumes))
         let own = try Files.names(in: place).filter { self.directory.isOwn($0) && $0 != DirectoryMarker.fileName }
         var left: [String] = []
         for path in own.map({ "\(place)/\($0)" }) {
+            guard !removal.holdsKept(path) else {
+                try removal.remove(path)
+                continue
+            }
             if let target = Files.linkTarget(path) { left.append("\(target) stays: \(path) was a link to it") }
             try removal.remove(path)
             if removal.holdsMount(path) { left.append("\(path) is a mount point: it is empty, and stays mounted") }
         }
-        // Last, so that whatever failed can be done again.
-        try Files.remove("\(place)/\(DirectoryMarker.fileName)")
         left += self.foreign.map { "\(place)/\($0) stays: it is not Martlet's" }
+        // Last, so that whatever failed can be done again.
+        guard !removal.holdsKept(place) else {
+            var marker = self.marker
+            marker.hasOnlyVolumes = true
+            try marker.write(in: place)
+            return left
+        }
+        try Files.remove("\(place)/\(DirectoryMarker.fileName)")
         if removal.mountPoints.contains(place) {
             left.append("\(place) is a mount point: nothing of the cluster is left in it, and it stays mounted")
         } else if self.marker.wasMade, try Files.names(in: place).isEmpty {

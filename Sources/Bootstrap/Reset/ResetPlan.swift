@@ -1,4 +1,5 @@
 internal import Linux
+internal import LocalVolumes
 
 /// The plan of everything `martlet reset` removes, computed before anything is touched.
 struct ResetPlan: Sendable {
@@ -14,8 +15,8 @@ struct ResetPlan: Sendable {
     let kubeconfig: String?
     /// The same where others have put clusters of theirs into it, so that it stays.
     let sharedKubeconfig: String?
-    /// The directories with persistent volumes, each with their number.
-    let volumes: [(path: String, count: Int)]
+    /// The directories of local volumes that hold data, which go only when that is asked for.
+    let volumes: [String]
     /// The process that runs the cluster.
     let process: Int32?
 
@@ -37,19 +38,22 @@ struct ResetPlan: Sendable {
             }
         }
         let layout = ClusterLayout(options)
-        let nodes = "\(options.dataDirectory)/nodes"
-        let places = [layout.volumes] + ((try? Files.names(in: nodes)) ?? []).map { "\(nodes)/\($0)/volumes" }
-        self.volumes = places.compactMap { path in
-            let count = (try? Files.names(in: path))?.count { Files.exists("\(path)/\($0)/data") } ?? 0
-            return count == 0 ? nil : (path, count)
-        }
+        self.volumes = Self.volumes(of: options)
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
-        let file = self.parts.contains { $0.marker.flags["--worker"] == nil } ? AdministratorFile(path: path) : nil
+        let isControlPlane = self.parts.contains { $0.marker.flags["--worker"] == nil && !$0.marker.hasOnlyVolumes }
+        let file = isControlPlane ? AdministratorFile(path: path) : nil
         let share = file?.share(ofAuthority: "\(layout.pki)/ca.crt")
         self.kubeconfig = share == .all ? path : nil
         self.sharedKubeconfig = share == .part ? path : nil
+    }
+
+    /// The real paths of the directories of local volumes that hold data now, on this node and on those of `--nodes`.
+    static func volumes(of options: ClusterOptions) -> [String] {
+        let data = OwnedDirectory.data(options).place
+        let nodes = ((try? Files.names(in: "\(data)/nodes")) ?? []).map { "\(data)/nodes/\($0)" }
+        return ([data] + nodes).map { "\($0)/volumes" }.filter { VolumeDirectory(root: $0).holdsData }
     }
 
     /// Two directories that are not of one cluster must not go together: one of them may be in use.
@@ -70,13 +74,20 @@ struct ResetPlan: Sendable {
         }
     }
 
-    /// One line for each thing that goes.
+    /// One line for each directory of `volumes`.
+    var volumeLines: [String] {
+        self.volumes.map { path in
+            let count = (try? VolumeDirectory(root: path).items())?.count { !VolumeDirectory.isSnapshot($0) } ?? 0
+            return "\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not"
+        }
+    }
+
+    /// One line for each other thing that goes.
     var lines: [String] {
         var lines: [String] = []
         if let process { lines.append("the cluster's process (\(process)), with all pods") }
-        for part in self.parts { lines.append("\(part.directory.path): \(part.directory.summary)") }
-        for (path, count) in self.volumes {
-            lines.append("\(path): the data of \(count) persistent volume\(count == 1 ? "" : "s"), retained or not")
+        for part in self.parts where !part.marker.hasOnlyVolumes {
+            lines.append("\(part.directory.path): \(part.directory.summary)")
         }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
         return lines

@@ -71,6 +71,11 @@ struct NodeUpgrade {
         return (rows, objections + (try await self.quorumObjections()))
     }
 
+    /// True if both programs report the same version.
+    func keepsVersion() async throws -> Bool {
+        try await Self.version(of: self.running).text == Self.version(of: self.program).text
+    }
+
     /// One or two control planes always pause for an upgrade; of more, the others must be able to go on.
     private func quorumObjections() async throws -> [String] {
         let membership = try StoreMembership(self.options, logger: self.logger)
@@ -92,11 +97,13 @@ struct NodeUpgrade {
         if !self.options.isWorker {
             _ = try await console.step("backup") {
                 let store = try StoreMembership(self.options, logger: self.logger)
-                return try await BackupArchive.make(at: self.backupPath, of: self.options, store: store)
+                return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)
             }
             // An older program would find its port taken.
             if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
-                next.listener = try ProcessHandle.listener(ofPID: self.process, port: self.options.securePort)
+                next.listener = try ProcessMeter.node(supervisor: self.process).processes.compactMap {
+                    try ProcessHandle.listener(ofPID: $0, port: self.options.securePort)
+                }.first
             }
         }
         // A terminal that closes now must not leave the node without a process.

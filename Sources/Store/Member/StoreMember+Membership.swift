@@ -6,8 +6,15 @@ extension StoreMember {
     /// The members as far as this one has applied the log, by ascending ID.
     package var members: [Etcd.Member] { self.book.members }
 
-    /// True while this member is the Raft leader.
-    package var isLeader: Bool { self.status.now.isLeader }
+    /// True while this member is the Raft leader, and can act as one. Of several members, one that a full disk has
+    /// stalled hears nothing, so it would not learn that the others have elected another.
+    package var isLeader: Bool {
+        let status = self.status.now
+        return status.isLeader && (status.isSole || !status.isDiskFull)
+    }
+
+    /// True while a full disk stalls this member's writes.
+    package var isDiskFull: Bool { self.status.isDiskFull }
 
     /// Makes this member a voter if it is a learner, and gives it these peer URLs. Needs a quorum; throws
     /// `learnerNotReady` until it has caught up.
@@ -38,9 +45,10 @@ extension StoreMember {
     }
 
     /// Hands leadership to another voter, so that this member's end costs the others no election timeout. Best effort.
-    package func resign() async {
-        for other in self.members where other.id != self.memberID && !other.isLearner {
-            guard self.isLeader else { return }
+    /// - Parameter isEligible: says whether a voter may be the next leader.
+    package func resign(to isEligible: (Etcd.Member) -> Bool = { _ in true }) async {
+        for other in self.members where other.id != self.memberID && !other.isLearner && isEligible(other) {
+            guard self.status.now.isLeader else { return }
             try? await self.transferLeadership(to: NodeID(other.id))
         }
     }

@@ -55,6 +55,25 @@ struct OwnedDirectoryTests {
         #expect(self.names() == [])
     }
 
+    @Test func volumesWithDataStayUntilTheyAreMeantToo() throws {
+        defer { try? FileManager.default.removeItem(atPath: self.root) }
+        let options = try self.options()
+        try self.claim(options)
+        for node in ["data", "data/nodes/node-2"] {
+            for path in ["pki/ca.key", "volumes/a/record", "volumes/a/data/rows"] { try self.write("\(node)/\(path)") }
+        }
+        try self.write("data/nodes/node-3/volumes/empty/record")
+        let plan = try ResetPlan(options)
+        for part in plan.parts.reversed() { #expect(try part.remove(keeping: plan.volumes) == []) }
+        #expect(self.names("data") == [".martlet", "nodes", "volumes"])
+        #expect(self.names("data/nodes") == ["node-2"] && self.names("data/nodes/node-2") == ["volumes"])
+        #expect(self.names("data/nodes/node-2/volumes/a/data") == ["rows"])
+        #expect(try ResetPlan(options).lines == [])
+        try self.claim(self.options(data: "data/nodes/node-2", state: "data/nodes/state"))
+        #expect(try self.remove(options) == [])
+        #expect(self.names() == [])
+    }
+
     @Test func whatOthersPutThereStays() throws {
         defer { try? FileManager.default.removeItem(atPath: self.root) }
         try FileManager.default.createDirectory(atPath: self.root + "/data", withIntermediateDirectories: true)

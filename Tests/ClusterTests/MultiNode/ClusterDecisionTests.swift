@@ -95,21 +95,23 @@ struct ClusterDecisionTests {
         #expect(BackupSchedule.backups(among: names, node: "a-2").map(\.seconds) == [50])
     }
 
-    @Test func aNewAuthorityIsTrustedBeforeItSigns() throws {
+    @Test(arguments: [(KeyRotation.Subject.clusterAuthority, "ca"), (.storeAuthority, "etcd/ca")])
+    func aNewAuthorityIsTrustedBeforeItSigns(subject: KeyRotation.Subject, name: String) async throws {
         let old = try CertificateAuthority(commonName: "old", now: Self.now)
-        let original = ["ca.crt": old.certificatePEM, "ca.key": old.privateKeyPEM]
+        let original = ["\(name).crt": old.certificatePEM, "\(name).key": old.privateKeyPEM]
         var files = original
-        func advance() throws -> (stage: KeyRotation.Stage, trusted: Int, oldSigns: Bool) {
-            let stage = try KeyRotation.advance(&files, now: Self.now)
-            let bundle = try #require(files["ca.crt"])
-            let signer = try CertificateAuthority(certificatePEM: bundle, privateKeyPEM: #require(files["ca.key"]))
+        func advance() async throws -> (stage: KeyRotation.Stage, trusted: Int, oldSigns: Bool) {
+            let stage = try await KeyRotation.advance(subject, in: &files, now: Self.now)
+            #expect(Set(files.keys).isSubset(of: SharedKeys.names))
+            let bundle = try #require(files["\(name).crt"])
+            let signer = try CertificateAuthority(certificatePEM: bundle, privateKeyPEM: #require(files["\(name).key"]))
             let issued = try signer.issue(.init(commonName: "a", usages: [.client]), now: Self.now).certificatePEM
             let oldSigns = try PublicKeyPin.all(in: old.certificatePEM)[0].hasSigned(issued)
             return (stage, try PublicKeyPin.all(in: bundle).count, oldSigns)
         }
-        #expect(try advance() == (.trust, 2, true))
-        #expect(try advance() == (.sign, 2, false))
-        #expect(try advance() == (.retire, 1, false))
+        #expect(try await advance() == (.trust, 2, true))
+        #expect(try await advance() == (.sign, 2, false))
+        #expect(try await advance() == (.retire, 1, false))
         #expect(Set(files.keys) == Set(original.keys))
     }
 

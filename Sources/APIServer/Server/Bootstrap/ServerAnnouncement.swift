@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import Logging
 internal import Wire
 
 /// The service `kubernetes`, by which pods find the API, with the servers behind it.
@@ -13,6 +14,8 @@ struct ServerAnnouncement: Sendable {
     let port: Int
     /// The leases that track the other API servers; nil if there are none.
     let leases: ServerLeases?
+    /// Says whether this server should leave its clients to the others.
+    let shouldWithdraw: @Sendable () -> Bool
 
     /// Creates the Service, or corrects it.
     func keepService() async throws {
@@ -30,9 +33,23 @@ struct ServerAnnouncement: Sendable {
 
     /// Renews this server's lease, and writes the Endpoints and the EndpointSlice of all that have one.
     func keepEndpoints() async throws {
-        let addresses = try await self.leases?.renew() ?? [self.address]
+        var addresses = self.shouldWithdraw() ? try await self.leases?.withdraw() ?? [] : []
+        if addresses.isEmpty { addresses = try await self.leases?.renew() ?? [self.address] }
         try await self.service.put(self.endpoints(addresses))
         try await self.service.put(self.slice(addresses))
+    }
+
+    /// Takes servers out of the Service as soon as their leases are gone, until the task is cancelled.
+    func followDepartures(logger: Logger) async {
+        guard let leases else { return }
+        repeat {
+            do {
+                try await leases.followDepartures { try await self.keepEndpoints() }
+            } catch {
+                if Task.isCancelled { return }
+                logger.warning("failed to follow the other API servers", metadata: [LogKey.error: "\(error)"])
+            }
+        } while (try? await self.service.clock.sleep(for: .seconds(1))) != nil
     }
 
     private var kubernetes: CoreV1.Service {

@@ -1,17 +1,24 @@
 internal import KubernetesAPI
-internal import Store
+package import Store
 internal import Wire
 
 /// The API servers on a store. Each keeps a key alive there while it serves, as Kubernetes' do
 /// (`--endpoint-reconciler-type=lease`), so that servers of both kinds know each other.
-struct ServerLeases: Sendable {
+package struct ServerLeases: Sendable {
     private static let (start, end) = (Array("/registry/masterleases/".utf8), Array("/registry/masterleases0".utf8))
     /// TTL of a server's lease, in seconds since its last renewal.
     private static let timeToLive: Int64 = 15
 
-    let store: any KeyValueStore
-    /// The server's own address.
-    let address: String
+    private let store: any KeyValueStore
+    private let address: String
+
+    private var key: [UInt8] { Self.start + Array(self.address.utf8) }
+
+    /// The leases as the server with this advertise address sees them.
+    package init(store: any KeyValueStore, address: String) {
+        self.store = store
+        self.address = address
+    }
 
     /// Gives a sign of life; returns the addresses of all servers, this one's among them.
     func renew() async throws -> [String] {
@@ -21,10 +28,32 @@ struct ServerLeases: Sendable {
             ]
         }
         let lease = try await self.store.grantLease(id: 0, timeToLive: Self.timeToLive)
-        let key = Self.start + Array(self.address.utf8)
         let value = ObjectEnvelope(endpoints.underlying).bytes()
-        _ = try await self.store.put(key, value, expectedModRevision: nil, lease: lease.id)
-        return try await self.store.list(start: Self.start, end: Self.end, limit: 0, revision: 0).values.map { value in
+        _ = try await self.store.put(self.key, value, expectedModRevision: nil, lease: lease.id)
+        return try await self.addresses()
+    }
+
+    /// Deletes this server's lease, so that the others take it out of the Service `kubernetes`. The last server stays.
+    /// - Returns: the addresses of the other servers.
+    package func withdraw() async throws -> [String] {
+        let all = try await self.addresses()
+        let others = all.filter { $0 != self.address }
+        if !others.isEmpty, others != all { _ = try await self.store.delete(self.key, expectedModRevision: nil) }
+        return others
+    }
+
+    /// Calls `body` whenever a lease is withdrawn or runs out, until the watch ends or the task is cancelled.
+    func followDepartures(_ body: () async throws -> Void) async throws {
+        let revision = try await self.store.currentRevision()
+        let watch = try await self.store.watch(start: Self.start, end: Self.end, from: revision + 1)
+        defer { watch.cancel() }
+        for try await batch in watch {
+            if batch.events.contains(where: { $0.kind == .delete && $0.value.key != self.key }) { try await body() }
+        }
+    }
+
+    private func addresses() async throws -> [String] {
+        try await self.store.list(start: Self.start, end: Self.end, limit: 0, revision: 0).values.map { value in
             String(decoding: value.key.dropFirst(Self.start.count), as: UTF8.self)
         }
     }

@@ -1,0 +1,87 @@
+internal import Archives
+internal import Core
+internal import Crypto
+internal import Linux
+internal import LocalVolumes
+internal import Store
+
+/// Makes a `BackupArchive` of a running control plane.
+struct BackupWriter {
+    /// The size of a part of the volumes, which is held in memory.
+    private static let partBytes = 4 << 20
+
+    let options: ClusterOptions
+    let store: StoreMembership
+    /// True to include this node's local volumes and their snapshots.
+    var includesVolumes = false
+    /// The key to encrypt with; nil for a plain tar archive.
+    var key: BackupKey?
+
+    private var layout: ClusterLayout { ClusterLayout(self.options) }
+
+    /// Writes the archive. The file comes to be as a whole, after it was read back, or not at all.
+    /// - Returns: the archive, and whether files of volumes changed while they were read.
+    func write(to path: String) async throws -> (archive: BackupArchive, hasChangedFiles: Bool) {
+        let tag = String(UInt32.random(in: 0 ... .max), radix: 36)
+        let partial = "\(path).\(tag).partial"
+        // Nothing that is not encrypted may lie where encrypted backups go, even for a moment.
+        let snapshot = self.key == nil ? "\(partial).db" : "\(self.layout.store).\(tag).db"
+        defer { for path in [snapshot, partial] { try? Files.remove(path) } }
+        let file = try Descriptor(path: snapshot, [.writeOnly, .create, .exclusive])
+        try await self.store.withClient { try await $0.snapshot { try file.writeAll($0) } }
+        let hasChangedFiles: Bool
+        do {
+            hasChangedFiles = try self.pack(snapshot: snapshot, to: partial)
+        } catch let error as ArchiveError {
+            throw BootstrapError(.file, "\(path): \(error)")
+        }
+        let archive = try BackupArchive(path: partial, key: self.key, unpackingSnapshotTo: snapshot)
+        try Files.rename(partial, to: path)
+        try Descriptor(path: Files.parent(path), [.readOnly, .directory]).sync()
+        return (archive, hasChangedFiles)
+    }
+
+    /// Keys and volumes are read after the snapshot, so that none is missing which the snapshot refers to.
+    private func pack(snapshot: String, to path: String) throws -> Bool {
+        let output = try Descriptor(path: path, [.writeOnly, .create, .exclusive])
+        let encrypted = try self.key.map { try AgeFile.Writer(output, passphrase: $0.passphrase) }
+        let tar = try TarWriter { try encrypted?.write($0) ?? output.writeAll($0) }
+        let now = (Int(SystemWallClock().now().secondsSinceEpoch), 0)
+        var digests: [String: SHA256.Digest] = [:]
+        func begin(_ name: String, size: Int64) throws {
+            try tar.begin(ArchiveEntry(path: name, kind: .file, mode: 0o600, size: size, modified: now))
+        }
+        func add(_ name: String, _ bytes: [UInt8]) throws {
+            try begin(name, size: Int64(bytes.count))
+            try bytes.withUnsafeBytes(tar.write)
+            digests[name] = SHA256.hash(data: bytes)
+        }
+        let volumes = self.includesVolumes ? try VolumeDirectory(root: self.layout.volumes).items() : []
+        var hasChangedFiles = false
+        try add(BackupArchive.flagsName, Array(SavedFlags.text(self.options.flags).utf8))
+        for (name, text) in try SharedKeys(directory: self.layout.pki).files.sorted(by: { $0.key < $1.key }) {
+            try add("pki/\(name)", Array(text.utf8))
+        }
+        let source = try Descriptor(path: snapshot, .readOnly)
+        try begin(BackupArchive.snapshotName, size: source.size())
+        while case let bytes = try source.read(upTo: Self.partBytes), !bytes.isEmpty {
+            try bytes.withUnsafeBytes(tar.write)
+        }
+        if !volumes.isEmpty {
+            try add(BackupArchive.volumeListName, Array(volumes.map { $0 + "\n" }.joined().utf8))
+            hasChangedFiles = try VolumeTar.pack(volumes, in: self.layout.volumes) { pipe in
+                // Numbers of one length sort as the parts follow each other.
+                var number = 100_000_000
+                while case let bytes = try pipe.read(upTo: Self.partBytes), !bytes.isEmpty {
+                    try add("\(BackupArchive.partPrefix)\(number)", bytes)
+                    number += 1
+                }
+            }
+        }
+        try add(BackupArchive.sumsName, Array(BackupArchive.sums(digests).utf8))
+        try tar.finish()
+        try encrypted?.finish()
+        try output.sync()
+        return hasChangedFiles
+    }
+}

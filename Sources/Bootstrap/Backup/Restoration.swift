@@ -1,0 +1,101 @@
+internal import Core
+internal import Identity
+internal import Linux
+internal import LocalVolumes
+internal import Logging
+internal import Store
+
+/// Puts a verified backup in the place of whatever node is on this machine, and deletes nothing of that.
+///
+/// The new store and volumes are written beside the old ones first, so that a failure up to then changes nothing. After
+/// a later failure the restore can be repeated.
+struct Restoration {
+    /// More revisions than any cluster writes between two backups: clients that outlive it find theirs compacted.
+    private static let revisionBump: Int64 = 1_000_000_000
+
+    let archive: BackupArchive
+    /// The path of the archive's unpacked snapshot.
+    let snapshot: String
+    let plan: RestorePlan
+    /// The flags of the restored node.
+    let flags: [String: String]
+    /// The options of the node that is on this machine now, if there is one.
+    let installed: ClusterOptions?
+    let console: Console
+    let logger: Logger
+
+    /// Leaves the node ready to be started.
+    func run(as options: ClusterOptions) async throws {
+        let layout = ClusterLayout(options)
+        let (store, volumes) = (try StoreDirectory(layout), VolumeDirectory(root: layout.volumes))
+        defer {
+            try? Files.removeTree(store.staging)
+            try? volumes.discardStaged()
+        }
+        try await self.console.step("revision \(self.archive.revision)") { try self.stageStore(store, as: options) }
+        if !self.plan.unpacked.isEmpty {
+            try await self.console.step("volumes") {
+                try volumes.stage(self.plan.unpacked) { try self.archive.unpack(volumes: self.plan.unpacked, in: $0) }
+            }
+        }
+        if let installed {
+            // A pod that the backup does not know would else share its volume with the one that the backup starts.
+            let plan = try ResetPlan(installed)
+            try await ClusterTeardown(options: installed, plan: plan, console: self.console, logger: self.logger)
+                .stopWithPods()
+        }
+        try await Preflight(options: options, replacesCluster: true).check()
+        try OwnedDirectory.state(options).claim(flags: options.flags)
+        try await ProcessLock(path: layout.pidFile).holding {
+            let now = SystemWallClock().now()
+            try self.replace(store, as: options, now: now)
+            guard !self.plan.unpacked.isEmpty else { return }
+            let aside = "\(volumes.root)/.replaced-\(now.secondsSinceEpoch)"
+            try volumes.adopt(self.plan.unpacked, movingAsideTo: aside)
+            if Files.exists(aside) { self.console.line("The former data of the volumes are kept in \(aside).") }
+        }
+    }
+
+    private func stageStore(_ store: StoreDirectory, as options: ClusterOptions) throws {
+        try Files.removeTree(store.staging)
+        var restore = StoreRestore(path: self.snapshot, dataDirectory: store.staging)
+        restore.revisionBump = Self.revisionBump
+        restore.identity.name = options.nodeName
+        restore.identity.peerURLs = [options.storePeerURL]
+        restore.identity.initialCluster = "\(options.nodeName)=\(options.storePeerURL)"
+        restore.identity.clusterToken = BootstrapToken().text
+        _ = try restore.run()
+    }
+
+    private func replace(_ store: StoreDirectory, as options: ClusterOptions, now: Instant) throws {
+        let (layout, aside) = (ClusterLayout(options), store.aside(now: now))
+        if Files.exists(layout.pki) {
+            // The former store is of no use without the keys that its Secrets are encrypted with.
+            try Self.copyKeys(from: layout.pki, to: "\(aside)/pki")
+            try SavedFlags(dataDirectory: aside).write(self.installed?.flags ?? [:])
+            try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
+        }
+        try store.moveOut(to: aside)
+        if Files.exists(aside) { self.console.line("The former store and its keys are kept in \(aside).") }
+        // With these flags `martlet up` refuses to start until there is a store again.
+        try SavedFlags(dataDirectory: options.dataDirectory).write(self.flags)
+        try OwnedDirectory.data(options).claim(flags: options.flags)
+        try layout.otherMembers.write([])
+        try Files.remove(layout.kubeletKubeconfig)
+        try self.archive.keys.write(to: layout.pki)
+        try store.adoptStaged()
+    }
+
+    /// Copies a directory of small files, following links. Unlike `TreeCopy`, it can write to another file system.
+    private static func copyKeys(from source: String, to target: String) throws {
+        try Files.makeDirectories(target, mode: 0o700)
+        for name in try Files.names(in: source) {
+            let path = "\(source)/\(name)"
+            if Files.kind(of: "\(path)/.") == .directory {
+                try Self.copyKeys(from: path, to: "\(target)/\(name)")
+            } else if Files.exists(path) {
+                try Files.write(Files.read(path), to: "\(target)/\(name)", mode: 0o600)
+            }
+        }
+    }
+}

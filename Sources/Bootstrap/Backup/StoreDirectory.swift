@@ -1,0 +1,57 @@
+internal import Core
+internal import Linux
+
+/// The directory of a control plane's store, whose content is replaced by a restore or a join and never deleted.
+///
+/// Its entries are moved one by one, because the directory itself may be a disk of its own. `identity` makes them a
+/// store, so it leaves first and arrives last.
+struct StoreDirectory {
+    private static let (identity, asidePrefix, stagingName) = ("identity", "replaced-", "restoring")
+
+    let path: String
+    /// The start of the paths of former and future stores: beside the directory, or in it if it is on another disk.
+    private let prefix: String
+
+    init(_ layout: ClusterLayout) throws {
+        let place = (try? Descriptor(path: layout.store, [.readOnly, .directory]))?.path
+        let isMounted = try LinuxSystemCalls().mountTable().entries.contains { $0.target == place }
+        self.path = layout.store
+        self.prefix = layout.store + (isMounted || Files.kind(of: layout.store) == .link ? "/" : ".")
+    }
+
+    /// The place where a new store is made before `adoptStaged` moves it in.
+    var staging: String { self.prefix + Self.stagingName }
+
+    /// The place for a store that is replaced now.
+    func aside(now: Instant) -> String {
+        let names = (now.secondsSinceEpoch...).lazy.map { "\(self.prefix)\(Self.asidePrefix)\($0)" }
+        return names.first { Files.kind(of: $0) == nil } ?? self.prefix + Self.asidePrefix
+    }
+
+    /// Moves the store, or what is left of it, into `aside`, which is made if there is anything to move.
+    func moveOut(to aside: String) throws {
+        guard Files.exists(self.path) else { return }
+        let names = try Files.names(in: self.path).filter { name in
+            ![TreeRemoval.lostAndFound, Self.stagingName].contains(name) && !name.hasPrefix(Self.asidePrefix)
+        }
+        try Self.move(names.filter { $0 == Self.identity }, from: self.path, to: aside)
+        try Self.move(names.filter { $0 != Self.identity }, from: self.path, to: aside)
+    }
+
+    /// Moves the store in `staging` into the emptied directory.
+    func adoptStaged() throws {
+        let names = try Files.names(in: self.staging)
+        try Self.move(names.filter { $0 != Self.identity }, from: self.staging, to: self.path)
+        try Self.move([Self.identity], from: self.staging, to: self.path)
+        try Files.removeDirectory(self.staging)
+    }
+
+    private static func move(_ names: [String], from source: String, to target: String) throws {
+        guard !names.isEmpty else { return }
+        try Files.makeDirectories(target, mode: 0o700)
+        for name in names { try Files.rename("\(source)/\(name)", to: "\(target)/\(name)") }
+        for path in [target, Files.parent(target), source] {
+            try Descriptor(path: path, [.readOnly, .directory]).sync()
+        }
+    }
+}

@@ -1,0 +1,53 @@
+internal import Linux
+
+/// Packs and unpacks volumes with GNU tar. It keeps owners, modes, times, extended attributes, links, holes and names
+/// that are not UTF-8, and it follows no link that a running pod puts in its way. Blocking.
+enum VolumeTar {
+    private static let common = [
+        "--file=-", "--numeric-owner", "--xattrs", "--xattrs-include=*", "--warning=none",
+    ]
+    /// The exit status with which tar says that files changed while it read them.
+    private static let changedStatus: Int32 = 1
+
+    /// Packs items of a `VolumeDirectory`; `read` takes the stream to its end.
+    /// - Returns: true if files changed while they were read.
+    static func pack(_ items: [String], in directory: String, read: (Descriptor) throws -> Void) throws -> Bool {
+        let arguments = ["--create", "--format=posix", "--sparse"] + Self.common + ["--"] + items
+        return try Self.run(arguments, in: directory, isPacking: true, read) == Self.changedStatus
+    }
+
+    /// Unpacks some of the items in the stream that `write` sends.
+    static func unpack(_ items: [String], in directory: String, write: (Descriptor) throws -> Void) throws {
+        let arguments = ["--extract", "--same-owner", "--same-permissions", "--read-full-records"] + Self.common
+        // If tar fails, that must be an error of the write and not the end of this process.
+        Signal.ignore([Signal.pipe])
+        _ = try Self.run(arguments + ["--"] + items, in: directory, isPacking: false, write)
+    }
+
+    private static func run(
+        _ arguments: [String],
+        in directory: String,
+        isPacking: Bool,
+        _ body: (Descriptor) throws -> Void
+    ) throws -> Int32 {
+        guard let path = ["/usr/bin/tar", "/bin/tar"].first(where: Files.exists) else {
+            throw BootstrapError(.process, "volumes need GNU tar, which is not installed")
+        }
+        var pid: Int32 = 0
+        // Each end of the pipe is closed when its last reference goes, which tells the other side.
+        func start() throws -> Descriptor {
+            let (reading, writing) = try Descriptor.pipe()
+            var child = Child(path: path, arguments: arguments, directory: directory)
+            child.standard = (isPacking ? nil : reading, isPacking ? writing : nil, try Descriptor(duplicating: 2))
+            pid = try child.start()
+            return isPacking ? reading : writing
+        }
+        let outcome = Result { try body(start()) }
+        let status = pid == 0 ? 0 : try Child.wait(pid: pid)
+        let hasFailed = status > (isPacking ? Self.changedStatus : 0)
+        // A broken pipe is the consequence of tar's failure. Any other error is its cause.
+        if case .failure(let error) = outcome, isPacking || !hasFailed || !(error is SyscallError) { throw error }
+        guard !hasFailed else { throw BootstrapError(.process, "tar failed in \(directory) with status \(status)") }
+        return status
+    }
+}

@@ -1,0 +1,148 @@
+import Core
+import Foundation
+import KubernetesAPI
+import Linux
+import LocalVolumes
+import Logging
+import Testing
+import Wire
+
+@testable import Bootstrap
+
+/// The parts of backups and restores that need no cluster.
+final class BackupTests {
+    private static let passphrase = "a key for tests, which protects nothing"
+
+    private let root = FileManager.default.temporaryDirectory.path + "/backup-\(UUID().uuidString)"
+
+    init() throws { try Files.makeDirectories(self.root) }
+
+    deinit { try? Files.removeTree(self.root) }
+
+    private func write(_ text: String, to path: String) throws {
+        try Files.makeDirectories(Files.parent("\(self.root)/\(path)"))
+        try Files.write(Array(text.utf8), to: "\(self.root)/\(path)")
+    }
+
+    private func encrypted(_ plain: [UInt8]) throws -> [UInt8] {
+        let file = try Descriptor(path: "\(self.root)/out", [.writeOnly, .create, .truncate])
+        let writer = try AgeFile.Writer(file, passphrase: Self.passphrase)
+        try plain.withUnsafeBytes(writer.write)
+        try writer.finish()
+        return try Files.read("\(self.root)/out")
+    }
+
+    private func decrypted(_ bytes: [UInt8], passphrase: String = BackupTests.passphrase) throws -> [UInt8] {
+        try Files.write(bytes, to: "\(self.root)/in")
+        let reader = try AgeFile.Reader(Descriptor(path: "\(self.root)/in", .readOnly), passphrase: passphrase)
+        var (plain, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 50_000))
+        while case let count = try buffer.withUnsafeMutableBytes(reader.read), count > 0 { plain += buffer[..<count] }
+        return plain
+    }
+
+    @Test(arguments: [0, 65_536, 65_537]) func encryptedFilesComeBack(size: Int) throws {
+        let plain = [UInt8](repeating: 7, count: size)
+        #expect(try self.decrypted(self.encrypted(plain)) == plain)
+    }
+
+    @Test func changedFilesAndOtherKeysAreRefused() throws {
+        let sealed = try self.encrypted([UInt8](repeating: 7, count: 65_537))
+        var changed = sealed
+        changed[1000] ^= 1
+        // The second lacks exactly its last chunk.
+        for bytes in [changed, Array(sealed.dropLast(17)), sealed + [0], Array(sealed.prefix(40))] {
+            #expect(throws: BootstrapError.self) { try self.decrypted(bytes) }
+        }
+        let error = #expect(throws: BootstrapError.self) { try self.decrypted(sealed, passphrase: "another") }
+        #expect(error?.message == "it was encrypted with another key")
+    }
+
+    @Test(arguments: ["", "password\n", "\(passphrase)\n\(passphrase)\n"]) func weakKeysAreRefused(text: String) throws
+    {
+        try self.write(text, to: "key")
+        #expect(throws: BootstrapError.self) { try BackupKey(path: "\(self.root)/key") }
+    }
+
+    @Test func aBackupIsHandedOverUntilTheCommandSucceeds() async throws {
+        for name in ["martlet-a-1.tar", "martlet-a-2.tar.age"] { try self.write("", to: name) }
+        let command = "cd \(self.root); basename \"$1\" >> calls; test -e online"
+        let schedule = BackupSchedule(directory: self.root, intervalSeconds: 60, retention: 2, command: command)
+        await #expect(throws: (any Error).self) {
+            try await schedule.handOverNewest(node: "a", clock: SystemWallClock())
+        }
+        try self.write("", to: "online")
+        for _ in 1...2 { try await schedule.handOverNewest(node: "a", clock: SystemWallClock()) }
+        #expect(Files.line("\(self.root)/calls") == "martlet-a-2.tar.age\nmartlet-a-2.tar.age")
+    }
+
+    @Test(arguments: [
+        ("a/record", false), (".snapshots/s/record", false), ("a/data/rows", true), (".snapshots/s/data/rows", true),
+        (".replaced-1/a/data/rows", true), ("notes", true),
+    ])
+    func onlyEmptyVolumesHoldNoData(path: String, holdsData: Bool) throws {
+        try Files.makeDirectories("\(self.root)/empty/data")
+        try self.write("x", to: path)
+        #expect(VolumeDirectory(root: self.root).holdsData == holdsData)
+    }
+
+    @Test func namesInAnArchiveStayInTheirDirectory() {
+        for name in ["../a", "/a", ".snapshots/..", ""] {
+            #expect(throws: (any Error).self) { try VolumeDirectory(root: self.root).stage([name]) { _ in } }
+        }
+    }
+
+    private func plan(given: String? = nil, own: String? = nil, replaces: Bool = false) throws -> RestorePlan {
+        try RestorePlan(
+            formerName: "old",
+            givenName: given,
+            ownName: own,
+            saved: ["a", "b"],
+            present: ["b", "c"],
+            replacesVolumes: replaces
+        )
+    }
+
+    @Test func volumesAreRestoredOnlyUnderTheirNodesName() throws {
+        let fresh = try self.plan()
+        #expect(fresh.nodeName == "old" && fresh.unpacked == ["a"] && fresh.kept == ["b"])
+        #expect(try self.plan(own: "old", replaces: true).unpacked == ["a", "b"])
+        // Another control plane of the cluster keeps its name, to which its own volumes are bound.
+        let other = try self.plan(own: "second")
+        #expect(other.nodeName == "second" && other.unpacked.isEmpty)
+        #expect(throws: BootstrapError.self) { try self.plan(own: "second", replaces: true) }
+        #expect(throws: BootstrapError.self) { try self.plan(given: "new") }
+    }
+
+    @Test func volumesThatDoNotFitAreNamed() throws {
+        func volume(_ name: String, on node: String) throws -> CoreV1.PersistentVolume {
+            let yaml = """
+                metadata: {name: \(name)}
+                spec:
+                  csi: {driver: \(CSI.LocalDriver.name), volumeHandle: \(name)}
+                  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
+                    {key: \(CSI.LocalDriver.nodeKey), operator: In, values: [\(node)]}]}]}}
+                """
+            return try CoreV1.PersistentVolume(json: YAMLReader.value(Array(yaml.utf8)).encoded)
+        }
+        let volumes = try [("fine", "old"), ("lost", "old"), ("far", "worker"), ("stray", "worker")].map(volume)
+        #expect(
+            try self.plan().warnings(about: volumes, present: ["fine", "stray", "later", ".snapshots/s"]) == [
+                "the volume lost has no data on this machine, so its pods will not start",
+                "the volume stray is bound to the node worker: to use it, restore with --node-name worker",
+                "the backup has no PersistentVolume for later; its data stay on disk",
+            ]
+        )
+    }
+
+    @Test(arguments: ["ca.crt", "ca.key", "etcd/ca.crt", "sa.key"])
+    func aTruncatedKeyFileIsNamedInPlainWords(name: String) async throws {
+        let options = try ClusterOptions(flags: ["--data-dir": self.root, "--node-ip": "192.0.2.1"])
+        func prepare() async throws {
+            _ = try await ClusterIdentity.prepare(options, now: ClusterAuthority.clockStart, logger: Logger(label: ""))
+        }
+        try await prepare()
+        try self.write(String(#require(Files.line("\(self.root)/pki/\(name)")).prefix(100)), to: "pki/\(name)")
+        let message = try #require(await #expect(throws: BootstrapError.self) { try await prepare() }).message
+        #expect(message.contains("/pki/\(name)") && message.contains(": the data are truncated or malformed."))
+    }
+}

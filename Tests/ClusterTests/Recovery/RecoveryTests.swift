@@ -1,0 +1,155 @@
+import Foundation
+import Testing
+
+/// Clusters that are restored, reset, run out of space and change their keys.
+@Suite(.serialized, .isolatedMachine)
+struct RecoveryTests {
+    private static let functions = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .appending(path: "MultiNode/local-cluster.sh").path
+
+    private static let database = #"""
+        hostname first; timeout 100 $M up $F --detach --sample >/dev/null
+        k delete deploy/hello service/hello --now >/dev/null
+        k create -f - >/dev/null <<'YAML'
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: db}
+        spec:
+          serviceName: db
+          selector: {matchLabels: {app: db}}
+          template:
+            metadata: {labels: {app: db}}
+            spec:
+              terminationGracePeriodSeconds: 1
+              securityContext: {runAsUser: 999}
+              containers:
+              - name: c
+                image: martlet.local/hello:1
+                command: [sh, -c, "trap exit TERM; sleep 1000 & wait"]
+                volumeMounts: [{name: data, mountPath: /data}]
+          volumeClaimTemplates:
+          - metadata: {name: data}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+        YAML
+        insert() { until_true kubectl exec db-0 -- sh -c "umask 077; echo $1 >> /data/rows"; }
+        rows() { eventually kubectl exec db-0 -- cat /data/rows | xargs; }
+        # What a command says beside its steps and its log.
+        said() { "$@" 2>&1 | grep -E '^(The|This|Warning|Error|Nothing|/)' | sed -E "s,$D,,g; s/-[0-9]{10}/-TIME/"; }
+        insert one; insert two; head -c 32 /dev/urandom | base64 > $D/key
+        $M backup $D/plain.tar --data-dir $D/data >/dev/null
+        $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key >/dev/null
+        echo "== in place"
+        insert three; k delete statefulset db >/dev/null; $M stop $F >/dev/null
+        said $M restore $D/plain.tar --data-dir $D/data; rows; ls $D/data/store.replaced-* | xargs
+        echo "== refused"
+        said $M restore $D/whole.age $F; head -c -100 $D/whole.age > $D/cut.age
+        said $M restore $D/cut.age $F --key-file $D/key; rows
+        echo "== with volumes"
+        said $M restore $D/whole.age $F --key-file $D/key --volumes | tail -n 1
+        rows; cat $D/data/volumes/.replaced-*/*/data/rows | xargs
+        echo "== reset"
+        cp -a $D/data/images $D; said $M reset --force $F | tail -n 1
+        ls $D/data; cat $D/data/volumes/*/data/rows | xargs
+        said $M reset --delete-volumes $F | tail -n 1; ls $D/data 2>/dev/null
+        echo "== elsewhere"
+        hostname second; ip address flush up0; ip address add 192.0.2.9/24 dev up0
+        mkdir -p $D/data/store; mount -t tmpfs -o size=256m none $D/data/store
+        said $M restore $D/whole.age $F --key-file $D/key --node-name third; cp -a $D/images $D/data
+        said $M restore $D/whole.age $F --key-file $D/key --volumes; rows; k get nodes -o name
+        echo "== own disk"; said $M restore $D/plain.tar $F | tail -n 1; rows
+
+        """#
+
+    @Test func rowsOutliveRestoresAndAReset() throws {
+        let reset = "martlet reset --delete-volumes --data-dir /data --state-dir /state"
+        KubectlScript.compare(
+            try IsolatedMachine.run(Self.database),
+            [
+                "in place": """
+                This stops first with its pods, and takes all objects back to the backup.
+                The former store and its keys are kept in /data/store.replaced-TIME.
+                one two three
+                identity log node-flags pki snapshots state
+                """,
+                "refused": """
+                Error: /whole.age is encrypted: name its key with --key-file
+                Error: /cut.age is damaged, or no backup: its encrypted content was changed or truncated
+                one two three
+                """,
+                "with volumes": """
+                The former data of the volumes are kept in /data/volumes/.replaced-TIME.
+                one two
+                one two three
+                """,
+                "reset": """
+                /data/volumes stays, because it holds data. To delete them: \(reset)
+                volumes
+                one two
+                Nothing of the cluster is left.
+                """,
+                "elsewhere": """
+                Error: the backup's volumes are bound to the node first, and the node third could not use them: \
+                give --node-name first. Nothing was changed
+                This machine takes the backup's node name first; --node-name chooses another.
+                one two
+                node/first
+                """,
+                "own disk": "The former store and its keys are kept in /data/store/replaced-TIME.\none two",
+            ]
+        )
+    }
+
+    @Test func aFullDiskGivesUpTheVirtualIPAndTheService() throws {
+        let output = try IsolatedMachine.run(
+            #"""
+            . \#(Self.functions)
+            store=$D/data/nodes/node-1/store; mkdir -p $store; echo made > $D/data/.martlet
+            mount -t tmpfs -o size=256m none $store
+            $M up $F --nodes 3 --control-planes 3 > $D/up 2>&1 || { cat $D/up; exit; }
+            other() { kubectl -s https://$(address_of node-2):6443 --request-timeout 4s "$@"; }
+            servers() { [ "$(other get endpointslice kubernetes -o jsonpath='{..addresses[*]}')" = "$*" ]; }
+            gave_up() { ! holds_vip node-1 && servers 172.30.0.12 172.30.0.13; }
+            until_true servers 172.30.0.11 172.30.0.12 172.30.0.13
+            echo "== full"; cat /dev/zero > $store/filler 2>/dev/null; until_true gave_up && echo gave up
+            # The store goes on in the space that it has reserved, until that is used up too.
+            head -c 700000 /dev/zero | tr '\0' x > $D/large
+            stalls() {
+                cat /dev/zero >> $store/filler; other create configmap c$RANDOM --from-file=$D/large
+                grep -q 'no space left' $D/state/nodes/node-1/martlet.log
+            }
+            until_true stalls; gave_up && echo still
+            until_true kubectl -s https://172.30.0.2:6443 create configmap by-vip && echo written
+            echo "== room"; rm $store/filler; until_true servers 172.30.0.11 172.30.0.12 172.30.0.13 && echo back
+            """#
+        )
+        KubectlScript.compare(output, ["full": "gave up\nstill\nwritten", "room": "back"])
+    }
+
+    @Test func anInterruptedStageIsFinishedAndTheAccountKeyIsReplaced() throws {
+        let output = try IsolatedMachine.run(
+            #"""
+            $M init $F > $D/init 2>&1 || { cat $D/init; exit; }
+            stage() { $M certs $1 --data-dir $D/data 2>&1 | cut -d : -f 1; }
+            echo "== interrupted"
+            # A control plane that never follows keeps the stage from ending.
+            echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "off",
+                "annotations": {"martlet.io/keys-generation": "0"}}}' | k create -f - >/dev/null
+            $M certs rotate-ca --data-dir $D/data & until_true test -e $D/data/pki/ca-next.crt; kill $!; wait
+            until_true kubectl delete node off; stage rotate-ca; stage rotate-ca
+            echo "== tokens"
+            ask() {
+                curl -s -o /dev/null -w '%{http_code}\n' --cacert $D/data/pki/ca.crt -H "Authorization: Bearer $1" \
+                    https://127.0.0.1:6443/api
+            }
+            old=$(eventually kubectl create token default)
+            stage rotate-sa-key; stage rotate-sa-key; new=$(k create token default); ask $old; ask $new
+            stage rotate-sa-key; ask $old; ask $new
+            """#
+        )
+        let expected = [
+            "interrupted": "Stage 1 of 3\nStage 2 of 3",
+            "tokens": "Stage 1 of 3\nStage 2 of 3\n200\n200\nStage 3 of 3\n401\n200",
+        ]
+        KubectlScript.compare(output, expected)
+    }
+}
