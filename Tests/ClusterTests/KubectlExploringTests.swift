@@ -3,7 +3,7 @@ import Testing
 /// What kubectl tells of a server: its kinds, its users, itself.
 @Suite(.serialized)
 struct KubectlExploringTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func serverIsExplored() throws {
+    @Test(.isolatedMachine) func serverIsExplored() throws {
         let output = try IsolatedMachine.run(
             KubectlScript.start + """
                 echo "== explain"
@@ -25,7 +25,8 @@ struct KubectlExploringTests {
                 k auth can-i --list | grep -cE '^\\*\\.\\* +\\[\\] +\\[\\] +\\[\\*\\]'
                 k auth can-i create pods --as=bob; k auth can-i create pods
                 k auth can-i --list --as=bob | grep -E 'selfsubjectreviews'
-                k auth can-i create csr --as=system:bootstrap:abcdef --as-group=system:bootstrappers | tail -1
+                k auth can-i create csr --as=system:bootstrap:abcdef \\
+                    --as-group=system:bootstrappers:kubeadm:default-node-token | tail -1
                 echo "== token"
                 k create serviceaccount robot
                 token=$(k create token robot --duration=1h)

@@ -94,6 +94,57 @@ struct CertificateTests {
         #expect(!peer.allowsServer)
     }
 
+    /// A cluster that allows every request but those of the user `stranger`.
+    private func joinableCluster() throws -> Simulation {
+        let authority = try CertificateAuthority(commonName: "test", now: Self.epoch)
+        var simulation = Simulation([
+            CertificateApprovalController(), CertificateSigningController(authority: authority),
+        ])
+        simulation.allows = { $0.user != "stranger" }
+        return simulation
+    }
+
+    /// Sends requests for the client certificate of the node `n.test`, all at once; returns what became of each.
+    private func join(
+        _ simulation: inout Simulation,
+        as users: [String],
+        groups: [String] = []
+    ) throws -> [String] {
+        let first = simulation.world.list(CertificatesV1.CertificateSigningRequest.self).count
+        for (number, user) in users.enumerated() {
+            let pem = try self.request("system:node:n.test", organization: "system:nodes")
+            self.create(&simulation, "csr-\(first + number)", pem, user: user, groups: groups)
+        }
+        simulation.settle()
+        return simulation.world.list(CertificatesV1.CertificateSigningRequest.self).dropFirst(first).map {
+            $0.status.certificate.isEmpty ? $0.status.conditions.first?.type ?? "Pending" : "Issued"
+        }
+    }
+
+    @Test func aTokenDoesNotYieldTheIdentityOfAnExistingNode() throws {
+        var simulation = try self.joinableCluster()
+        simulation.create(CoreV1.Node { $0.metadata.name = "n.test" })
+        #expect(try self.join(&simulation, as: ["token", "system:node:other"]) == ["Denied", "Denied"])
+        let denial = simulation.world.list(CertificatesV1.CertificateSigningRequest.self).first?.status.conditions.first
+        #expect(denial?.message.contains("martlet token create --node-name n.test") == true)
+        #expect(try self.join(&simulation, as: ["system:node:n.test"]) == ["Issued"])
+        for (node, outcome) in [("n", "Denied"), ("n-test", "Denied"), ("n.test", "Issued")] {
+            let group = CertificateApprovalController.rejoinGroup(ofNode: node)
+            #expect(BootstrapToken.isExtraGroup(group))
+            #expect(try self.join(&simulation, as: ["token"], groups: [group]) == [outcome])
+        }
+    }
+
+    @Test func aNameIsGivenOutOnceUntilItsNodeIsDeleted() throws {
+        var simulation = try self.joinableCluster()
+        #expect(try self.join(&simulation, as: ["stranger", "token", "token"]) == ["Pending", "Issued", "Denied"])
+        #expect(try self.join(&simulation, as: ["token"]) == ["Denied"])
+        simulation.create(CoreV1.Node { $0.metadata.name = "n.test" })
+        #expect(try self.join(&simulation, as: ["token"]) == ["Denied"])
+        simulation.delete(CoreV1.Node.resource, ObjectKey(name: "n.test"))
+        #expect(try self.join(&simulation, as: ["token"]) == ["Issued"])
+    }
+
     @Test func requestsAreForgotten() throws {
         var simulation = Simulation([CertificateCleaner()])
         let pem = try self.request("system:node:n", organization: "system:nodes")

@@ -54,7 +54,6 @@ enum ControllerRights {
             Self.request("list", resource, ObjectKey(namespace: namespace, name: ""))
         case .requireGone(let resource, let key, _): Self.request("get", resource, key)
         case .requireVersion: nil
-        case .requireAllowed: Self.request("create", AuthorizationV1.SubjectAccessReview.resource, ObjectKey(name: ""))
         }
     }
 

@@ -42,22 +42,37 @@ struct JoiningTests {
         var requester: String?
         var dnsName: String?
         var ipAddress: String?
-        var isApproved = false
+        /// The condition that it gets; nil if it stays pending.
+        var decision: String? = "Denied"
     }
 
     @Test(arguments: [
-        Request(isApproved: true), Request(requester: "other"), Request(dnsName: "example.org"),
-        Request(ipAddress: "192.0.2.4"), Request(node: "kubernetes"), Request(node: "hook.default.svc"),
-        Request(address: "192.0.2.1"), Request(address: "192.0.2.2"), Request(address: "10.96.0.7"),
-        Request(address: "127.0.0.2"),
+        Request(decision: "Approved"), Request(node: "worker.example.org", decision: "Approved"),
+        Request(node: "192.0.2.3", decision: "Approved"), Request(requester: "other", decision: nil),
+        Request(dnsName: "example.org", decision: nil), Request(ipAddress: "192.0.2.4", decision: nil),
+        // An API server's names, and the address of one that has no Node.
+        Request(node: "kubernetes"), Request(node: "api.example.org"), Request(node: "a.wild.example.org"),
+        Request(address: "192.0.2.1"), Request(address: "2001:db8::100"), Request(address: "192.0.2.9"),
+        // Another node's, however they are spelled.
+        Request(address: "192.0.2.2"), Request(address: "2001:db8::2"), Request(node: "192.0.2.2"),
+        Request(dnsName: "other"), Request(node: "other.example.org"),
+        // Those of Services, pods and loopback.
+        Request(node: "hook.default.svc"), Request(node: "hook.default"), Request(node: "10-244-0-2.default.pod"),
+        Request(address: "10.96.0.7"), Request(node: "10.96.0.7"), Request(address: "192.0.2.200"),
+        Request(address: "127.0.0.2"), Request(node: "localhost"), Request(node: "a.localhost"),
     ])
     func aServingCertificateNamesOnlyItsNode(_ asked: Request) throws {
         var world = World()
-        for (name, address) in [(asked.node, asked.address), ("other", "192.0.2.2")] {
+        let others = ["192.0.2.2", "2001:DB8:0::2", "Other.example.org."]
+        for (name, addresses) in [(asked.node, [asked.address]), ("other", others)] {
             var node = CoreV1.Node { $0.metadata.name = name }
-            node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = ("InternalIP", address) }]
+            node.status.addresses = addresses.map { address in CoreV1.NodeAddress { $0.address = address } }
             world.insert(node)
         }
+        world.insert(CoreV1.Service { ($0.metadata.namespace, $0.metadata.name) = ("default", "hook") })
+        var servers = CoreV1.Endpoints { ($0.metadata.namespace, $0.metadata.name) = ("default", "kubernetes") }
+        servers.subsets = [CoreV1.EndpointSubset { $0.addresses = [CoreV1.EndpointAddress { $0.ip = "192.0.2.9" }] }]
+        world.insert(servers)
         var profile = CertificateProfile(
             commonName: "system:node:\(asked.node)",
             organizations: ["system:nodes"],
@@ -73,11 +88,16 @@ struct JoiningTests {
         request.spec.username = "system:node:\(asked.requester ?? asked.node)"
         request.spec.groups = ["system:nodes"]
         world.insert(request)
-        let approver = KubeletServingApprover(
-            reservedNames: ["kubernetes", "192.0.2.1"],
-            reservedRanges: [try #require(CIDR("10.96.0.0/12"))]
+        let reserved = ReservedNames(
+            serverNames: ["kubernetes", "API.example.org", "*.wild.example.org", "192.0.2.1", "2001:db8:0::100"],
+            ranges: [try #require(CIDR("10.96.0.0/12"))],
+            pool: AddressPool(["192.0.2.200/30"])
         )
-        let result = approver.reconcile(ObjectKey(name: "csr"), world, now: Self.now)
-        #expect(result.writes.isEmpty != asked.isApproved)
+        let result = KubeletServingApprover(reserved: reserved).reconcile(ObjectKey(name: "csr"), world, now: Self.now)
+        let decisions = result.writes.flatMap { write -> [String] in
+            guard case .updateSubresource(let object, "approval") = write.action else { return [] }
+            return CertificatesV1.CertificateSigningRequest(underlying: object).status.conditions.map(\.type)
+        }
+        #expect(decisions.first == asked.decision)
     }
 }

@@ -1,4 +1,5 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -9,34 +10,28 @@ struct DefaultObjects: Sendable {
     /// Informers of the objects: one that is right in its cache costs the API server no request.
     struct Caches: Sendable {
         let bindings: Informer<RBACV1.ClusterRoleBinding>
-        let policyRole: Informer<RBACV1.ClusterRole>
+        let policy: PolicyObjects.Caches
         let service: Informer<CoreV1.Service>
         let slice: Informer<DiscoveryV1.EndpointSlice>
         let storage: StorageObjects.Caches
         let ingress: IngressObjects.Caches
 
-        init(_ informers: SharedInformers) throws {
+        init(_ informers: SharedInformers, ingressNodes: LabelSelector) throws {
             self.bindings = try informers.informer()
-            self.ingress = try IngressObjects.Caches(informers)
+            self.ingress = try IngressObjects.Caches(informers, nodes: ingressNodes)
             self.storage = try StorageObjects.Caches(informers)
-            self.policyRole = try informers.informer(fieldSelector: "metadata.name=\(DefaultObjects.policyRoleName)")
+            self.policy = try PolicyObjects.Caches(informers)
             self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
             self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
         }
     }
 
     static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
-    static let policyRoleName = "martlet:network-policy"
 
     let options: ClusterOptions
 
     /// Makes what is missing, and corrects what was changed.
     func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        try await Self.keep(Self.policyRole, client, cache: caches?.policyRole) { found in
-            var right = found
-            if found.metadata.annotations[Self.autoupdate] != "false" { right.rules = Self.policyRole.rules }
-            return right
-        }
         for binding in Self.bindings { try await Self.keep(binding: binding, client, cache: caches?.bindings) }
         guard !self.options.skippedPhases.contains(.dns) else { return }
         let (service, slice) = (self.dnsService, self.dnsSlice)
@@ -69,6 +64,8 @@ struct DefaultObjects: Sendable {
             guard found.metadata.annotations[Self.autoupdate] != "false" else { return found }
             guard found.roleRef == binding.roleRef else { return nil }
             var right = found
+            // Earlier versions bound every bootstrap token, whatever it was made for.
+            right.subjects.removeAll { $0.name == BootstrapToken.group }
             right.subjects += binding.subjects.filter { !found.subjects.contains($0) }
             return right
         }
@@ -107,35 +104,15 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    /// The ClusterRole with which a node enforces NetworkPolicies.
-    private static var policyRole: RBACV1.ClusterRole {
-        RBACV1.ClusterRole {
-            $0.metadata.name = Self.policyRoleName
-            $0.metadata.annotations = [Self.autoupdate: "true"]
-            $0.rules = [
-                ("", ["namespaces", "pods"]), ("networking.k8s.io", ["networkpolicies"]),
-                ("policy.networking.k8s.io", ["adminnetworkpolicies", "baselineadminnetworkpolicies"]),
-            ].map { group, names in
-                RBACV1.PolicyRule {
-                    $0.verbs = ["list", "watch"]
-                    $0.apiGroups = [group]
-                    $0.resources = names
-                }
-            }
-        }
-    }
-
     /// The ClusterRoleBindings that let joining machines, and nodes for themselves, request kubelet certificates and
-    /// have them approved, that give the API server access to kubelets that are not Martlet's, and that let control
-    /// planes enforce NetworkPolicies.
+    /// have them approved, and that give the API server access to kubelets that are not Martlet's.
     private static var bindings: [RBACV1.ClusterRoleBinding] {
         let role = "system:certificates.k8s.io:certificatesigningrequests:"
         return [
-            ("martlet:kubelet-bootstrap", "system:node-bootstrapper", "Group", "system:bootstrappers"),
-            ("martlet:node-autoapprove-bootstrap", role + "nodeclient", "Group", "system:bootstrappers"),
+            ("martlet:kubelet-bootstrap", "system:node-bootstrapper", "Group", BootstrapToken.nodeGroup),
+            ("martlet:node-autoapprove-bootstrap", role + "nodeclient", "Group", BootstrapToken.nodeGroup),
             ("martlet:node-autoapprove-certificate-rotation", role + "selfnodeclient", "Group", "system:nodes"),
             ("martlet:kubelet-api", "system:kubelet-api-admin", "User", ClusterCertificate.kubeletClientName),
-            (Self.policyRoleName, Self.policyRoleName, "User", "system:kube-proxy"),
         ].map { name, role, kind, subject in
             RBACV1.ClusterRoleBinding {
                 $0.metadata.name = name

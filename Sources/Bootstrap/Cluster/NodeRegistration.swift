@@ -104,6 +104,7 @@ struct NodeRegistration: Sendable {
         let labels =
             isMarked && node.metadata.labels[Self.controlPlaneLabel] == nil ? [Self.controlPlaneLabel: ""] : [:]
         var annotations = self.annotations()
+        annotations[PolicyObjects.upgradedAnnotation] = "true"
         if self.options.networkBackend == .wireguard {
             let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
             annotations[PodRouter.publicKeyAnnotation] = key.publicKey

@@ -81,6 +81,9 @@ struct JoinCommand: AsyncParsableCommand {
         let flags = try self.flags(own, joining: endpoint, invitation.configuration)
         let options = try ClusterOptions(flags: flags)
         try options.checkIsOnNetwork()
+        if options.isWorker, !options.isInKubeadmCluster {
+            try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneFlags)
+        }
         let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
         guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
             return

@@ -35,17 +35,26 @@ struct TokenCommand: AsyncParsableCommand {
         @Argument(help: "The token; by default a random one.") var token: String?
         @Option(help: "Time until the token expires, such as 30m; 0 for never.") var ttl = "24h"
         @Option(help: "A note on the token's purpose.") var description = ""
+        @Option(help: "Name of an existing node whose identity the token may take, as after its certificate expired.")
+        var nodeName: String?
         @Flag(help: "Print the whole `martlet join` command instead of the token.") var printJoinCommand = false
         @OptionGroup var connection: Connection
 
         func run() async throws {
-            let record = try BootstrapToken.Record(token: self.token, ttl: self.ttl, description: self.description)
-            try await self.connection.report { [printsCommand = self.printJoinCommand] client in
+            var record = try BootstrapToken.Record(token: self.token, ttl: self.ttl, description: self.description)
+            if let name = self.nodeName {
+                if let fault = NameRules.dnsSubdomain(name).first {
+                    throw BootstrapError(.badOption, "--node-name \(name): \(fault)")
+                }
+                record.extraGroups.append(CertificateApprovalController.rejoinGroup(ofNode: name))
+            }
+            let nameFlag = self.nodeName.map { " --node-name \($0)" } ?? ""
+            try await self.connection.report { [record, printsCommand = self.printJoinCommand] client in
                 // A cluster that nobody can join is refused before there is a token.
                 _ = try await ClusterInfo(client)
                 try await client.create(record.secret)
                 let command = try await ClusterInfo.joinCommand(for: record, client)
-                return [printsCommand ? command : record.token.text]
+                return [printsCommand ? command + nameFlag : record.token.text]
             }
         }
     }
@@ -103,6 +112,9 @@ struct TokenCommand: AsyncParsableCommand {
 }
 
 extension BootstrapToken {
+    /// The group of the tokens with which nodes may join, as kubeadm names it.
+    static let nodeGroup = "\(Self.group):kubeadm:default-node-token"
+
     /// Reads a token from the command line; the error does not repeat it.
     static func parse(_ text: String) throws(BootstrapError) -> BootstrapToken {
         if let token = BootstrapToken(text) { return token }
@@ -118,7 +130,7 @@ extension BootstrapToken.Record {
         }
         self.init(try token.map(BootstrapToken.parse) ?? BootstrapToken())
         if nanoseconds > 0 { self.expiration = SystemWallClock().now().secondsSinceEpoch + nanoseconds / 1_000_000_000 }
-        self.extraGroups = ["system:bootstrappers:kubeadm:default-node-token"]
+        self.extraGroups = [BootstrapToken.nodeGroup]
         self.description = description
     }
 

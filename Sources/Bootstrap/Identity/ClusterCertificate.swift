@@ -21,6 +21,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
     case kubelet
     case proxy
     case dns
+    case ingressController
     /// The client certificate of `martlet up` itself, which keeps what every cluster has. The audit log tells it from
     /// the administrator by that.
     case upkeep
@@ -29,6 +30,8 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
     package static let frontProxyName = "front-proxy-client"
     /// The name that the API server bears where it asks kubelets.
     static let kubeletClientName = "kube-apiserver-kubelet-client"
+    /// The user name of the ingress controller.
+    static let ingressControllerName = "system:martlet:ingress-controller"
 
     /// Below `pki/`, without `.crt` and `.key`.
     var path: String {
@@ -41,6 +44,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         case .kubeletServer: "kubelet-server"
         case .administrator: "admin"
         case .controllerManager: "controller-manager"
+        case .ingressController: "ingress-controller"
         case .scheduler, .kubelet, .proxy, .dns, .upkeep: "\(self)"
         }
     }
@@ -59,12 +63,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         profile.dnsNames = [options.nodeName, "localhost"]
         profile.ipAddresses = ["127.0.0.1"] + options.nodeAddresses.map(\.description)
         if self == .apiServer {
-            profile.dnsNames += ["kubernetes", "kubernetes.default", "kubernetes.default.svc"]
-            profile.dnsNames += ["kubernetes.default.svc.\(options.domain)"]
-            profile.ipAddresses += [options.apiServiceAddress]
-            let hosts = [options.endpoint?.host, options.virtualIP?.description].compactMap(\.self)
-            for host in hosts + options.extraServerNames
-            where !(profile.dnsNames + profile.ipAddresses).contains(host) {
+            for host in options.sharedServerNames where !(profile.dnsNames + profile.ipAddresses).contains(host) {
                 if IPAddress(host) == nil { profile.dnsNames.append(host) } else { profile.ipAddresses.append(host) }
             }
         }
@@ -88,6 +87,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         case .kubelet: .init(commonName: node, organizations: ["system:nodes"], usages: [.client])
         case .proxy: .init(commonName: "system:kube-proxy", usages: [.client])
         case .dns: .init(commonName: "system:kube-dns", organizations: ["martlet:dns"], usages: [.client])
+        case .ingressController: .init(commonName: Self.ingressControllerName, usages: [.client])
         case .upkeep: .init(commonName: "system:martlet", organizations: ["system:masters"], usages: [.client])
         }
     }

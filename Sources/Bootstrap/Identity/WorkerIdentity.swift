@@ -15,19 +15,37 @@ struct WorkerIdentity: Sendable {
     var serverCertificatePath: String { "\(self.layout.pki)/kubelet-server-current.pem" }
 
     /// TLS bootstrap: trades the token for a client certificate. The token does not stay on the machine.
+    ///
+    /// A valid certificate from an earlier join is kept, since the token would not get one for a name that is taken.
     func bootstrap(at endpoint: ControlPlaneEndpoint, token: BootstrapToken, authorityPEM: String) async throws {
         let path = "\(self.layout.pki)/bootstrap-kubelet.conf"
         try Files.makeRestricted(self.layout.pki)
         defer { try? Files.remove(path) }
         let cluster = Kubeconfig.Cluster(server: endpoint.url, certificateAuthorityPEM: authorityPEM)
+        if self.hasValidCertificate(from: authorityPEM) {
+            var user = Kubeconfig.User()
+            (user.clientCertificatePath, user.clientKeyPath) = (self.clientCertificatePath, self.clientCertificatePath)
+            let kubeconfig = Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "node", user: user)
+            return try self.write(kubeconfig, trusting: authorityPEM)
+        }
         try Kubeconfig(clusterName: "martlet", cluster: cluster, userName: "bootstrap", user: .init(token: token.text))
             .write(to: path)
         try self.write(try await self.requestClientCertificate(with: path), trusting: authorityPEM)
     }
 
+    /// True if the node has a client certificate for its name that is valid now and signed by a CA of the bundle.
+    private func hasValidCertificate(from authorityPEM: String) -> Bool {
+        guard let pem = Files.line(self.clientCertificatePath), let certificate = try? PeerCertificate(pem: pem),
+            let authorities = try? PublicKeyPin.all(in: authorityPEM)
+        else { return false }
+        return certificate.commonName == "system:node:\(self.options.nodeName)"
+            && certificate.isValid(at: SystemWallClock().now()) && authorities.contains { $0.hasSigned(pem) }
+    }
+
     /// The CA bundle of the kubeconfig; throws, with the remedy, unless the client certificate is valid.
     func checkedAuthority(now: Instant) throws -> String {
-        let remedy = "join again with the line from `martlet token create --print-join-command` on the control plane"
+        let command = "martlet token create --node-name \(self.options.nodeName) --print-join-command"
+        let remedy = "join again with the line from `\(command)` on the control plane"
         guard let connection = try? ClientFlags.connection(self.layout.kubeletKubeconfig),
             let pair = connection.clientKeyPair, let authorityPEM = connection.certificateAuthorityPEM
         else { throw BootstrapError(.notReady, "this node has no client certificate: \(remedy)") }

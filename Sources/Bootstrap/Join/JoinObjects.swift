@@ -18,7 +18,7 @@ struct JoinObjects: Sendable {
         // cluster-info comes last: a node that can verify it finds all else.
         try [
             Self.keeper(of: Self.clusterRoles, informers) { $0.rules = $1.rules },
-            Self.keeper(of: self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
+            Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
             Self.keeper(of: Self.readers.map(\.role), informers) { $0.rules = $1.rules },
             Self.keeper(of: Self.readers.map(\.binding), informers) { $0.subjects = $1.subjects },
             Self.keeper(of: self.configMaps(), informers) { $0.data.merge($1.data) { _, own in own } },
@@ -107,7 +107,7 @@ struct JoinObjects: Sendable {
 
     private static let approver = "martlet:\(KubeletServingApprover.name)"
     private static let nodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
-    private static let bootstrappers = RBACV1.Subject(kind: "Group", name: BootstrapToken.group)
+    private static let bootstrappers = RBACV1.Subject(kind: "Group", name: BootstrapToken.nodeGroup)
 
     private static var clusterRoles: [RBACV1.ClusterRole] {
         let group = "certificates.k8s.io"
@@ -124,16 +124,15 @@ struct JoinObjects: Sendable {
             }
     }
 
-    private var clusterRoleBindings: [RBACV1.ClusterRoleBinding] {
+    private static var clusterRoleBindings: [RBACV1.ClusterRoleBinding] {
         let account = "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
-        let enforcement = [("martlet:node-network-policy", DefaultObjects.policyRoleName, Self.nodes)]
         let bindings = [
             ("martlet:get-nodes", "martlet:get-nodes", Self.bootstrappers),
             // A worker's service proxy, pod router and DNS server go by its kubelet's certificate.
             ("martlet:node-proxier", "system:node-proxier", Self.nodes),
             (Self.approver, Self.approver, RBACV1.Subject(kind: "User", name: account)),
         ]
-        return (bindings + (self.options.hasExternalNetwork ? [] : enforcement)).map { name, role, subject in
+        return bindings.map { name, role, subject in
             RBACV1.ClusterRoleBinding {
                 $0.metadata = Self.metadata(name)
                 $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: role)

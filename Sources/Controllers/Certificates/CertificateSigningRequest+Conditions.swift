@@ -8,7 +8,10 @@ extension CertificatesV1.CertificateSigningRequest {
     var isDenied: Bool { self.has("Denied") }
     var isFailed: Bool { self.has("Failed") }
 
-    private func has(_ type: String) -> Bool { self.status.conditions.contains { $0.type == type } }
+    func has(_ type: String) -> Bool { self.status.conditions.contains { $0.type == type } }
+
+    /// True if the requester authenticated as the node of this name.
+    func isSent(byNode name: String) -> Bool { self.spec.username == SignerRules.nodePrefix + name }
 
     mutating func add(_ type: String, reason: String, _ message: String, now: Instant) {
         self.status.conditions.append(

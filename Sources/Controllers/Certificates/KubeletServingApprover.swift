@@ -7,25 +7,23 @@ internal import Wire
 /// Approves a node's request for a serving certificate that names only the node itself. Kubernetes has no such
 /// controller; it lets the API server verify kubelets, which it does not do in a cluster made by kubeadm.
 ///
-/// A node chooses its own name and addresses, and the same CA vouches for the API server. So a request stays pending
-/// if it names anything that belongs to the API server, a Service, a pod or another node.
+/// A node chooses its own name and writes its own addresses, so they prove nothing. A request is denied if it names
+/// anything that belongs to an API server, a Service, a pod or another node. One that names what is neither the node's
+/// nor anybody else's stays pending, for an administrator or another approver to decide.
 package struct KubeletServingApprover: Controller {
     package static let name = "kubelet-serving-approver"
 
-    private let reservedNames: Set<String>
-    private let reservedRanges: [CIDR]
+    private let reserved: ReservedNames
 
-    /// - Parameters:
-    ///   - reservedNames: the DNS names and IP addresses in the API server's certificate.
-    ///   - reservedRanges: the ranges of pods and Services.
-    package init(reservedNames: Set<String>, reservedRanges: [CIDR]) {
-        self.reservedNames = reservedNames
-        self.reservedRanges = reservedRanges
+    /// Makes the controller.
+    package init(reserved: ReservedNames) {
+        self.reserved = reserved
     }
 
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(CertificatesV1.CertificateSigningRequest.self),
+            .reading(CoreV1.Service.self), .reading(CoreV1.Endpoints.self),
             Watch(CoreV1.Node.resource) { change, world in
                 let addresses = [change.old, change.new].map { $0.map { CoreV1.Node(underlying: $0).status.addresses } }
                 guard addresses[0] != addresses[1] else { return [] }
@@ -39,25 +37,46 @@ package struct KubeletServingApprover: Controller {
         guard var request = world.get(CertificatesV1.CertificateSigningRequest.self, key),
             request.status.conditions.isEmpty, request.spec.signerName == SignerRules.kubeletServing,
             let asked = try? CertificateRequest(pem: String(decoding: request.spec.request, as: UTF8.self)),
-            SignerRules.fault(asked, request.spec) == nil, request.spec.username == asked.commonName,
-            request.spec.groups.contains(SignerRules.nodes)
+            SignerRules.fault(asked, request.spec) == nil, request.spec.groups.contains(SignerRules.nodes)
         else { return Reconciliation() }
-        let name = String(asked.commonName.dropFirst(SignerRules.nodePrefix.count))
-        guard let node = world.get(CoreV1.Node.self, ObjectKey(name: name)) else { return Reconciliation() }
-        let others = world.list(CoreV1.Node.self).filter { $0.metadata.name != name }
-        let taken = self.reservedNames.union(others.flatMap(\.status.addresses).map(\.address))
-        guard taken.isDisjoint(with: asked.dnsNames + asked.ipAddresses),
-            asked.dnsNames.allSatisfy({ $0 == name && !$0.split(separator: ".").contains("svc") }),
-            asked.ipAddresses.allSatisfy({ self.isOwn($0, of: node) })
-        else { return Reconciliation() }
-        request.add("Approved", reason: "AutoApproved", "Auto approving kubelet serving certificate.", now: now)
+        let name = SignerRules.nodeName(of: asked)
+        guard request.isSent(byNode: name) else { return Reconciliation() }
+        if let objection = self.objection(to: asked.dnsNames + asked.ipAddresses, of: name, in: world) {
+            request.add("Denied", reason: "NameTaken", "\(objection): give the node another name or address.", now: now)
+        } else {
+            guard let node = world.get(CoreV1.Node.self, ObjectKey(name: name)),
+                asked.dnsNames.allSatisfy({ $0 == name }),
+                Set(asked.ipAddresses).isSubset(of: node.status.addresses.map(\.address))
+            else { return Reconciliation() }
+            request.add("Approved", reason: "AutoApproved", "Auto approving kubelet serving certificate.", now: now)
+        }
         return Reconciliation([Write(.updateSubresource(request.underlying, "approval")).tolerating(.notFound)])
     }
 
-    private func isOwn(_ text: String, of node: CoreV1.Node) -> Bool {
-        // An IPv4-mapped address would match the IPv4 one in Go's clients, and pass the comparison of texts here.
-        guard let address = IPAddress(text), address.description == text, address.isGlobalUnicast else { return false }
-        return node.status.addresses.contains { $0.address == text }
-            && !self.reservedRanges.contains { $0.contains(address) }
+    /// The reason why a node may not have one of these DNS names and IP addresses; nil if nobody else has any of them.
+    private func objection(to names: [String], of node: String, in world: borrowing World) -> String? {
+        var owners: [String: String] = [:]
+        for other in world.list(CoreV1.Node.self) where other.metadata.name != node {
+            for name in [other.metadata.name] + other.status.addresses.map(\.address) {
+                owners[ReservedNames.canonical(name)] = "the node \(other.metadata.name)"
+            }
+        }
+        // A control plane serves the API before its Node has an address, and after its Node was deleted.
+        let servers = world.get(CoreV1.Endpoints.self, ObjectKey(namespace: "default", name: "kubernetes"))
+        for address in servers?.subsets.flatMap(\.addresses) ?? [] {
+            owners[ReservedNames.canonical(address.ip)] = "an API server"
+        }
+        for name in names {
+            if let objection = self.reserved.objection(to: name) { return objection }
+            let canonical = ReservedNames.canonical(name)
+            if let owner = owners[canonical] { return "\(name) belongs to \(owner)" }
+            // Pods find a Service as NAME.NAMESPACE, by their DNS search path.
+            let labels = canonical.split(separator: ".").map(String.init)
+            guard labels.count == 2 else { continue }
+            if world.get(CoreV1.Service.self, ObjectKey(namespace: labels[1], name: labels[0])) != nil {
+                return "\(name) belongs to a Service"
+            }
+        }
+        return nil
     }
 }

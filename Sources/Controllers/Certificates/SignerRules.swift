@@ -34,6 +34,11 @@ enum SignerRules {
         }
     }
 
+    /// The name of the node that a kubelet's request is for.
+    static func nodeName(of request: CertificateRequest) -> String {
+        String(decoding: request.commonName.utf8.dropFirst(Self.nodePrefix.utf8.count), as: UTF8.self)
+    }
+
     private static func nodeFault(_ request: CertificateRequest) -> String? {
         if request.organizations != [Self.nodes] { return "subject organization is not system:nodes" }
         return request.commonName.hasPrefix(Self.nodePrefix)

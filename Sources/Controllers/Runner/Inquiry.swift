@@ -1,5 +1,6 @@
 package import KubernetesAPI
 package import KubernetesClient
+internal import Wire
 
 /// Requests that have to come before a decision, for what no informer holds. Each case derives the reconciliation,
 /// which may inquire again, from the answers; they are in the order of the requests.
@@ -7,7 +8,7 @@ package enum Inquiry: Sendable {
     /// The JSON of an answer, or the reason why there is none.
     package typealias Answer = Result<JSONValue, any Error>
 
-    /// Reads from the API server: scales and metrics.
+    /// Reads from the API server: scales, metrics and access reviews.
     case api([APIRequest], decide: @Sendable ([Answer]) -> Reconciliation)
     /// Calls to the cloud provider, made concurrently.
     case provider([ProviderCall], decide: @Sendable ([ProviderCall.Answer]) -> Reconciliation)
@@ -26,9 +27,19 @@ extension APIRequest {
     static func scale(_ verb: APIVerb = .get, of key: ObjectKey, in resource: GroupVersionResource) -> APIRequest {
         APIRequest(verb, resource, namespace: key.namespace.nonEmpty, name: key.name, subresource: "scale")
     }
+
+    /// A SubjectAccessReview, which asks whether a user may do something.
+    static func review(_ question: AuthorizationV1.SubjectAccessReviewSpec) -> APIRequest {
+        var request = APIRequest(.create, AuthorizationV1.SubjectAccessReview.resource)
+        request.setBody(json: AuthorizationV1.SubjectAccessReview { $0.spec = question }.underlying.jsonValue)
+        return request
+    }
 }
 
 extension Inquiry.Answer {
+    /// The answer to `APIRequest.review`; false if there is none.
+    var isAllowed: Bool { (try? self.get())?["status"]?["allowed"] == true }
+
     /// The answer to `APIRequest.scale`.
     var scale: Result<AutoscalingV1.Scale, any Error> {
         Result<AutoscalingV1.Scale, any Error> { try AutoscalingV1.Scale(json: self.get().encoded) }

@@ -30,8 +30,6 @@ package struct Write: Hashable, Sendable {
         case requireGone(GroupVersionResource, ObjectKey, uid: String)
         /// Goes on only if the server has no other version of an object than this one; of an empty one: no object.
         case requireVersion(GroupVersionResource, ObjectKey, String)
-        /// Goes on only if the server says that a user may do something.
-        case requireAllowed(AuthorizationV1.SubjectAccessReviewSpec)
     }
 
     /// The action to perform.

@@ -73,9 +73,6 @@ struct WriteExecutor: Sendable {
         case .requireVersion(let resource, let key, let version):
             try await self.requireVersion(version, resource: resource, key: key)
             return key.name
-        case .requireAllowed(let question):
-            try await self.requireAllowed(question)
-            return ""
         }
     }
 
@@ -145,19 +142,6 @@ struct WriteExecutor: Sendable {
         let metadata: MetaV1.ObjectMeta? = try await self.informers.refresh(key, in: resource).map { $0[1] }
         guard metadata?.resourceVersion ?? "" == version else {
             throw NotYet(description: "\(resource.groupResource) \(key) has changed")
-        }
-    }
-
-    private func requireAllowed(_ question: AuthorizationV1.SubjectAccessReviewSpec) async throws {
-        let review = AuthorizationV1.SubjectAccessReview { $0.spec = question }
-        let resource = GroupVersionResource(
-            group: "authorization.k8s.io",
-            version: "v1",
-            resource: "subjectaccessreviews"
-        )
-        let answer = try await self.client.create(review.underlying, in: resource, namespace: nil)
-        guard AuthorizationV1.SubjectAccessReview(underlying: answer).status.allowed else {
-            throw NotYet(description: "SubjectAccessReview denied for \(question.user)")
         }
     }
 

@@ -16,6 +16,11 @@ struct CertificateRequester: Sendable {
         var usages: [String] { ["digital signature", self == .client ? "client auth" : "server auth"] }
     }
 
+    /// The request was denied, or its signer failed it. Neither decision can be changed.
+    struct Refusal: Error, CustomStringConvertible {
+        let description: String
+    }
+
     let client: KubernetesClient
     let clock: any WallClock
 
@@ -46,9 +51,8 @@ struct CertificateRequester: Sendable {
             }
             for condition in current.status.conditions where ["Denied", "Failed"].contains(condition.type) {
                 let words = condition.type == "Denied" ? "is denied" : "failed"
-                throw OperationError(
-                    "certificate signing request \(words), reason: \(condition.reason), message: \(condition.message)"
-                )
+                let details = "reason: \(condition.reason), message: \(condition.message)"
+                throw Refusal(description: "certificate signing request \(words), \(details)")
             }
             if !current.status.certificate.isEmpty {
                 return String(decoding: current.status.certificate, as: UTF8.self)

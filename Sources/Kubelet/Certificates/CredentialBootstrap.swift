@@ -27,6 +27,7 @@ struct CredentialBootstrap: Sendable {
     }
 
     /// Asks until there is a certificate, then writes the kubeconfig that shows it.
+    /// - Throws: `CertificateRequester.Refusal`, with the approver's explanation.
     func run(writing path: String) async throws {
         // The key of a request that nobody has answered is kept: after a restart the same request is gone on with.
         let keyPath = "\(self.store.directory)/\(self.store.name).key.tmp"
@@ -37,7 +38,15 @@ struct CredentialBootstrap: Sendable {
             key = try CertificateRequest.makeKey()
             try KeyFile.write(key, to: keyPath, mode: 0o600)
         }
-        let certificate = try await self.certificate(for: key)
+        let certificate: String
+        do {
+            certificate = try await self.certificate(for: key)
+        } catch let refusal as CertificateRequester.Refusal {
+            // The request is named after its key, so the next attempt needs another one.
+            try Files.remove(keyPath)
+            await self.requester.client.transport.shutdown()
+            throw refusal
+        }
         let pair = KeyPair(certificatePEM: certificate, privateKeyPEM: key)
         try self.store.put(pair, now: self.requester.clock.now())
         try self.ownKubeconfig().write(to: path)
@@ -57,7 +66,7 @@ struct CredentialBootstrap: Sendable {
                     from: .client,
                     name: name
                 )
-            } catch {
+            } catch  where !(error is CertificateRequester.Refusal) {
                 try Task.checkCancellation()
                 self.logger.warning("TLS bootstrap failed", metadata: [LogKey.error: "\(error)"])
                 try await self.requester.clock.sleep(for: pause)

@@ -34,7 +34,7 @@ package struct KubeletCredentials: Sendable {
     /// Keeps the client certificate alive; nil when nobody does.
     let manager: CertificateManager?
 
-    /// Reads them, or gets them first: for as long as it takes, or until the task is cancelled.
+    /// Reads them, or gets them first: until the request is issued or refused, or the task is cancelled.
     package init(
         _ options: Options,
         nodeName: String,

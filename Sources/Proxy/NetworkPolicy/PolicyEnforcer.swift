@@ -1,5 +1,5 @@
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 package import Logging
 internal import Synchronization
@@ -28,6 +28,7 @@ package final class PolicyEnforcer: Sendable {
 
     private let compiler: PolicyCompiler
     private let attachments: AttachedPods
+    private let pods: GroupVersionResource
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
@@ -35,15 +36,18 @@ package final class PolicyEnforcer: Sendable {
     private let state = Mutex(State())
 
     /// An enforcer that watches through `client`, for one `run`.
+    /// - Parameter pods: the resource that lists all pods. It need only have the fields that `PolicyPod` reads.
     package init(
         compiler: PolicyCompiler,
         attachments: AttachedPods,
+        pods: GroupVersionResource,
         client: KubernetesClient,
         clock: any WallClock,
         logger: Logger
     ) {
         self.compiler = compiler
         self.attachments = attachments
+        self.pods = pods
         self.client = client
         self.clock = clock
         self.logger = logger
@@ -154,8 +158,13 @@ package final class PolicyEnforcer: Sendable {
     /// Watches pods and namespaces, and keeps the table, until there is no policy.
     private func enforce(_ nft: NftClient, seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        try informers.informer(CoreV1.Pod.self, fieldSelector: "status.phase!=Succeeded,status.phase!=Failed")
-            .onChange { old, new in self.change { $0.update(from: old, to: new) } }
+        let running = InformerScope(self.pods, fieldSelector: "status.phase!=Succeeded,status.phase!=Failed")
+        informers.onChange(running) { change in
+            let (old, new) = (
+                change.old.map(CoreV1.Pod.init(underlying:)), change.new.map(CoreV1.Pod.init(underlying:))
+            )
+            self.change { $0.update(from: old, to: new) }
+        }
         try informers.informer(CoreV1.Namespace.self).onChange { old, new in
             self.change { $0.update(from: old, to: new) }
         }

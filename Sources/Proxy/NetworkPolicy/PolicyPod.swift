@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// The part of a pod that NetworkPolicies depend on.
+/// The part of a pod that NetworkPolicies depend on. Nodes get no other fields: see `PodAddressEndpoint.reduced`.
 struct PolicyPod: Hashable, Sendable {
     /// All that a policy can tell pods apart by, save their address; the replicas of a workload share it.
     struct Identity: Hashable, Sendable {

@@ -3,10 +3,10 @@
 /// It goes by groups that the certificates of `martlet up` name, so that users who are only called as a component of
 /// Kubernetes is have exactly the rights that its roles give them.
 struct ComponentAuthorizer: Authorizer {
-    /// The cluster's DNS, which answers for pods, too.
+    /// The cluster's DNS.
     private static let dns = "martlet:dns"
     private static let reading: Set<String> = ["get", "list", "watch"]
-    private static let named: Set<String> = ["endpoints", "endpointslices", "namespaces", "pods", "services"]
+    private static let named: Set<String> = ["endpointslices", "services"]
 
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let groups = request.user.groups

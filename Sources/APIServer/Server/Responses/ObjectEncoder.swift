@@ -16,7 +16,8 @@ struct ObjectEncoder: Sendable {
 
     /// The object itself is wanted, in the version that is stored.
     var wantsStoredVersion: Bool {
-        self.representation.form == .object && self.call.codec.definition.schema == self.call.definition.schema
+        self.representation.form == .object && !self.representation.isPodAddress
+            && self.call.codec.definition.schema == self.call.definition.schema
     }
 
     /// A stored object, enveloped where the encoding is protobuf.
@@ -84,7 +85,7 @@ extension ResourceDefinition {
     ///   - now: what ages in tables are told by.
     func encode(_ object: Message, _ representation: Representation, now: Instant) -> [UInt8] {
         switch representation.form {
-        case .object: return MessageBytes.encode(object, representation)
+        case .object: return MessageBytes.encode(representation.visiblePart(of: object), representation)
         case .partialMetadata, .partialMetadataList:
             return MessageBytes.encode(ObjectEncoder.partial(object), representation)
         case .table(let include):

@@ -27,6 +27,8 @@ struct Representation: Hashable, Sendable {
     var isPretty = false
     /// True if a Table includes its `columnDefinitions`.
     var hasColumns = true
+    /// True if pods are reduced to the fields that `PodAddressEndpoint` serves.
+    var isPodAddress = false
 
     static let json = Representation()
 

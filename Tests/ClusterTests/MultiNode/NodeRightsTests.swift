@@ -1,0 +1,52 @@
+import Core
+import KubernetesAPI
+import Testing
+import Wire
+
+@testable import Bootstrap
+
+/// The decisions of `martlet join` and of an upgrade about what a node may have.
+struct NodeRightsTests {
+    /// A worker's name and address, and the flag that has to change.
+    private static let workers: [(String, String, String?)] = [
+        ("worker", "192.0.2.3", nil), ("kubernetes.default", "192.0.2.3", "--node-name"),
+        ("api.example.org", "192.0.2.3", "--node-name"), ("worker", "192.0.2.100", "--node-ip"),
+        ("worker", "192.0.2.201", "--node-ip"), ("worker", "10.96.0.1", "--node-ip"),
+    ]
+
+    @Test(arguments: Self.workers)
+    func joinNamesTheFlagOfWhatIsReserved(name: String, address: String, flag: String?) throws {
+        let (pods, services) = (try #require(CIDR("10.244.0.0/16")), try #require(CIDR("10.96.0.0/12")))
+        var options = ClusterOptions(nodeName: name, nodeAddress: address, podRange: pods, serviceRange: services)
+        options.isWorker = true
+        let flags = [
+            "--control-plane-endpoint": "api.example.org:6443", "--control-plane-vip": "192.0.2.100",
+            "--load-balancer-pool": "192.0.2.200-192.0.2.210",
+        ]
+        var advice: String?
+        do {
+            try options.checkIsNotReserved(byControlPlanes: flags)
+        } catch {
+            advice = "\(error)".split(separator: " ").last.map(String.init)
+        }
+        #expect(advice == flag)
+    }
+
+    @Test func onlyNodesThatAreNotUpgradedKeepReadingAllPods() {
+        let old = [KeyRotation.bundleAnnotation: "hash"]
+        let new = old.merging([PolicyObjects.upgradedAnnotation: "true"]) { $1 }
+        func remaining(_ nodes: KeyValuePairs<String, [String: String]>, _ bound: [RBACV1.Subject]) -> [RBACV1.Subject]
+        {
+            let nodes = nodes.map { name, annotations in
+                CoreV1.Node { ($0.metadata.name, $0.metadata.annotations) = (name, annotations) }
+            }
+            return PolicyObjects.notUpgraded(among: nodes, boundAs: bound)
+        }
+        let all = [RBACV1.Subject(kind: "Group", name: "system:nodes")]
+        let bound = remaining(["a": new, "b": old, "foreign": [:]], all)
+        #expect(bound.map(\.name) == ["system:node:b"])
+        // Neither a node that drops its annotation nor one that joins later gets the right.
+        #expect(remaining(["a": old, "b": old, "c": old], bound) == bound)
+        #expect(remaining(["a": old, "b": new], bound).isEmpty)
+    }
+}
