@@ -4,4 +4,13 @@ package enum IngressNames {
     package static let controller = "martlet.io/ingress"
     /// The annotation of the default IngressClass.
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
+    /// The annotation with which an Ingress, a Gateway or a route shares its hosts with other namespaces.
+    package static let sharingAnnotation = "martlet.io/share-hosts-with"
+    /// The ConfigMap in `kube-system` that records which namespace claimed which host.
+    package static let hostsConfigMap = "martlet-ingress-hosts"
+    /// The Lease in `kube-system` of the controller's leader election.
+    package static let lease = "martlet-ingress"
+    /// The Role and RoleBinding in `kube-system` by which nodes read the routing table. A node serves ingress while
+    /// the binding names it.
+    package static let proxyRole = "martlet:ingress-proxy"
 }

@@ -1,4 +1,6 @@
-/// The ports of the nodes, as far as the ingress controller must know them.
+package import KubernetesAPI
+
+/// The ports at which the ingress controller serves, and the nodes that open them.
 package struct IngressPorts: Hashable, Sendable {
     /// The port for Ingresses without TLS.
     package var http = 80
@@ -6,7 +8,9 @@ package struct IngressPorts: Hashable, Sendable {
     package var https = 443
     /// Ports that no Gateway may take.
     package var reserved: [ClosedRange<Int>] = []
+    /// The nodes that serve ingress.
+    package var nodes = LabelSelector.everything
 
-    /// The usual ports.
+    /// The usual ports, on all nodes.
     package init() {}
 }

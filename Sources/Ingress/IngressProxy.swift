@@ -3,11 +3,13 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Synchronization
 internal import Wire
 
-/// The ingress controller's part on every node: it runs HAProxy while the published routing table has a port.
+/// The ingress controller's part on every node: it runs HAProxy while the node is chosen to serve ingress and the
+/// published routing table has a port.
 ///
-/// Until then it has one watch, and no timer.
+/// Until then it only watches, and has no timer.
 package struct IngressProxy: Sendable {
     /// The interval at which HAProxy is looked after, and what has failed is tried again.
     private static let checkInterval = Duration.seconds(2)
@@ -18,7 +20,7 @@ package struct IngressProxy: Sendable {
     private let clock: any WallClock
     private let logger: Logger
 
-    /// - Parameter client: may watch EndpointSlices, read the Secrets of `PublishedTable`, and write events.
+    /// - Parameter client: may watch EndpointSlices and the RoleBinding `IngressNames.proxyRole`, and write events.
     package init(
         nodeName: String,
         process: HAProxyProcess,
@@ -35,6 +37,33 @@ package struct IngressProxy: Sendable {
 
     /// Runs until cancelled; HAProxy goes on after that.
     package func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
+        let bindings = try informers.informer(
+            RBACV1.RoleBinding.self,
+            namespace: key.namespace,
+            fieldSelector: "metadata.name=\(key.name)"
+        )
+        // The binding that gives a node the keys also tells it to serve, so that the two cannot disagree.
+        let bell = Doorbell()
+        let isChosen = Mutex<Bool?>(nil)
+        bindings.onChange { _, new in
+            // A binding that somebody has deleted is about to be restored.
+            guard let new else { return }
+            let names = ["system:nodes", "system:node:\(self.nodeName)"]
+            isChosen.withLock { $0 = new.subjects.contains { names.contains($0.name) } }
+            bell.ring()
+        }
+        let phase: @Sendable () -> Bool? = { isChosen.withLock { $0 } }
+        try await informers.run(bell: bell, phase: phase) { isChosen in
+            guard let isChosen else { return }
+            guard isChosen else { return try await self.process.stop() }
+            try await self.follow(seed: seed)
+        }
+    }
+
+    /// Runs HAProxy whenever the published table has a port.
+    private func follow(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let head = try informers.tableHead()
         let (phaseBell, bell) = (Doorbell(), Doorbell())
@@ -88,12 +117,16 @@ package struct IngressProxy: Sendable {
             }
             do {
                 if let table = published?.table {
-                    let (local, ports) = (try HostLinks().addresses, Set(table.ports.map(\.number)))
-                    try await driver.apply(table) { service in
-                        let own = slices.list(by: .slicesByService, "\(service.namespace)/\(service.name)")
-                        return ServerAddress.endpoints(of: service.port, in: own)
-                            // HAProxy would connect to itself without end.
-                            .filter { !ports.contains($0.port) || !local.contains($0.address.description) }
+                    let local = Set(try HostLinks().addresses.compactMap { IPAddress($0) })
+                    // Each Service's slices are read once in a pass, however many of its ports are used.
+                    let cache = Mutex<[String: [String: [EndpointGroup]]]>([:])
+                    try await driver.apply(table, localAddresses: local) { service in
+                        let key = "\(service.namespace)/\(service.name)"
+                        return cache.withLock { cache in
+                            let ports = cache[key] ?? EndpointGroup.byPort(in: slices.list(by: .slicesByService, key))
+                            cache[key] = ports
+                            return ports[service.port] ?? []
+                        }
                     }
                 }
             } catch {

@@ -43,7 +43,7 @@ struct IngressTranslationTests {
 
     @Test func eachWrongFieldIsNamed() throws {
         var scene = try Scene()
-        try scene.ingress("web", self.root)
+        try scene.ingress("web", sharedWith: "other", self.root)
         let rule = Scene.rule(
             "web.test",
             Scene.path("/", to: "b"),
@@ -101,6 +101,19 @@ struct IngressTranslationTests {
         #expect(scene.translate().problems == ["huge": refused, "heavy": refused, "web": []])
     }
 
+    @Test func onlyTheChosenNodesAreInTheStatus() throws {
+        var scene = try Scene()
+        try scene.add(
+            CoreV1.Node.self,
+            """
+            {metadata: {name: edge, labels: {edge: ""}}, status: {conditions: [{type: Ready, status: "True"}],
+                addresses: [{type: InternalIP, address: 192.0.2.9}]}}
+            """
+        )
+        scene.ports.nodes = try LabelSelector("edge")
+        #expect(scene.translate().whole.addresses == ["192.0.2.9"])
+    }
+
     @Test func aLargeTableIsPublishedInParts() async throws {
         var table = RoutingTable(keyPairs: ["default/large": String(repeating: "x", count: 1_100_000)])
         table.edit(port: 443, isTLS: true) { _ in }
@@ -116,27 +129,33 @@ struct IngressTranslationTests {
     func onlyPortsOfOtherMachinesAreEndpoints(address: String, port: Int) throws {
         let yaml = "{addressType: FQDN, ports: [{port: \(port)}], endpoints: [{addresses: [\(address)]}]}"
         let slice = try DiscoveryV1.EndpointSlice(json: YAMLReader.value(Array(yaml.utf8)).encoded)
-        #expect(ServerAddress.endpoints(of: "", in: [slice]).isEmpty)
+        #expect(EndpointGroup.byPort(in: [slice]).isEmpty)
     }
 
     @Test func aCertificateWithoutHostsTakesNoHostFromAnother() throws {
         var scene = try Scene()
         scene.secret("web", try Scene.keyPair("web"))
-        scene.secret("tenant", try Scene.keyPair("tenant", for: ["web.test", "*.free.test"]))
-        try scene.ingress("tenant", "tls: [{secretName: tenant}]")
-        try scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}]")
+        scene.secret(
+            "tenant",
+            in: "other",
+            try Scene.keyPair("tenant", for: ["web.test", "a.wild.test", "*.free.test"])
+        )
+        try scene.ingress("tenant", in: "other", "tls: [{secretName: tenant}]")
+        try scene.ingress("web", "tls: [{hosts: [web.test, '*.wild.test'], secretName: web}]")
         let files = HAProxyConfiguration(scene.translate().table, host: .init(directory: "/", hasIPv6: false)).files
         let (web, tenant) = (
-            HAProxyConfiguration.file(ofKeyPair: "default/web"), HAProxyConfiguration.file(ofKeyPair: "default/tenant")
+            HAProxyConfiguration.file(ofKeyPair: "default/web"), HAProxyConfiguration.file(ofKeyPair: "other/tenant")
         )
-        #expect(files["443.list"] == "\(tenant) !*\n\(web) web.test\n\(tenant) *.free.test\n")
+        let named = ["\(web) *.wild.test web.test\n", "\(tenant) *.free.test\n"]
+        #expect(files["443.list"] == "\(tenant) !*\n" + named.sorted().joined())
     }
 
     @Test func terminatingEndpointsServeOnlyWhileNoneIsReady() throws {
         func endpoints(_ list: String) throws -> [String] {
             let yaml = "{ports: [{name: admin, port: 1}, {name: web, port: 8080}], endpoints: [\(list)]}"
             let slice = try DiscoveryV1.EndpointSlice(json: YAMLReader.value(Array(yaml.utf8)).encoded)
-            return ServerAddress.endpoints(of: "web", in: [slice]).map { "\($0.address) \($0.port)" }
+            let groups = EndpointGroup.byPort(in: [slice])["web"] ?? []
+            return groups.flatMap { group in group.addresses.map { "\($0) \(group.port)" } }
         }
         let others = """
             {addresses: ["fd00::2"], conditions: {ready: false, serving: true, terminating: true}},

@@ -12,7 +12,6 @@ import Testing
 /// `x-real` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
 struct LiveProxy {
     static let isPossible = getuid() == 0 && HAProxyProcess.program != nil && Files.exists("/usr/bin/curl")
-    static let hasIPv6 = Files.line("/proc/net/if_inet6")?.contains(" lo") == true
     static let (http, https) = (18_080, 18_443)
     /// `tls` speaks TLS, and `silent` never answers.
     static let pods = ["a": 18_001, "b": 18_002, "c": 18_003, "tls": 18_004, "silent": 18_005, "failing": 18_006]
@@ -64,7 +63,7 @@ struct LiveProxy {
         return """
             frontend \(name)
               bind 127.0.0.1:\(port)\(options)
-              \(Self.hasIPv6 ? "bind ::1:\(port)\(options)" : "")
+              bind ::1:\(port)\(options)
               \(["silent": "http-request tarpit", "failing": "http-request return status 503"][name] ?? "")
               option http-buffer-request
               http-request set-var(txn.size) req.body_len
@@ -84,9 +83,18 @@ struct LiveProxy {
         let (endpoints, address) = (self.endpoints, try #require(IPAddress(self.podAddress)))
         try await self.driver.apply(table) { service in
             (endpoints[service.name] ?? [service.name]).map {
-                ServerAddress(address: address, port: Self.pods[$0] ?? Int($0) ?? 1)
+                EndpointGroup(port: Self.pods[$0] ?? Int($0) ?? 1, addresses: [address])
             }
         }
+    }
+
+    /// A self-signed certificate with an RSA key. Those of `Scene` have ECDSA keys.
+    static func rsaKeyPair(_ name: String) throws -> KeyPair {
+        let script = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=\(name) -keyout /dev/stdout 2>/dev/null | cat"
+        let output = try Child(path: "/bin/sh", arguments: ["-c", script]).run(silenceMilliseconds: 120_000).output
+        let text = String(decoding: output, as: UTF8.self)
+        let start = try #require(text.firstRange(of: "-----BEGIN CERTIFICATE")).lowerBound
+        return KeyPair(certificatePEM: String(text[start...]), privateKeyPEM: String(text[..<start]))
     }
 
     /// The line that tells the newest worker's process from others.

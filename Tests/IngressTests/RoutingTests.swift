@@ -152,6 +152,138 @@ struct RoutingTests {
         }
     }
 
+    @Test func widerRulesServeOnlyTheHostsOfTheirOwnScope() async throws {
+        try await LiveProxy.run { proxy in
+            try proxy.scene.ingress("older", in: "other", "rules: [\(Scene.rule("", Scene.path("/own/x", to: "c")))]")
+            let own = ["web.test", "*.wild.test"].map { Scene.rule($0, Scene.path("/app", to: "a")) }
+            let rules = own + [Scene.rule("", Scene.path("/own", to: "b"), Scene.path("/own/x", to: "a"))]
+            try proxy.scene.ingress("web", "rules: [\(rules.joined(separator: ", "))]")
+            proxy.scene.secret("web", try Scene.keyPair("web"))
+            try proxy.scene.ingress("secure", "tls: [{hosts: [secure.test], secretName: web}]")
+            let wide = [
+                Scene.rule("*.test", Scene.path("/child", to: "c")), Scene.rule("", Scene.path("/any", to: "c")),
+            ]
+            try proxy.scene.ingress("wide", in: "other", "rules: [\(wide.joined(separator: ", "))]")
+            try proxy.scene.ingress("rest", in: "other", "defaultBackend: {service: {name: c, port: {name: web}}}")
+            let through = "{name: tls, port: 18443, protocol: TLS, tls: {mode: Passthrough}}"
+            try proxy.scene.add(.gateway, "edge", in: "other", "gatewayClassName: martlet, listeners: [\(through)]")
+            try proxy.scene.add(.tlsRoute, "all", in: "other", "parentRefs: [{name: edge}], rules: [{\(Self.to("b"))}]")
+            try await proxy.apply()
+            for (url, answer) in [
+                "web.test/app": "a /app", "web.test/own": "b /own", "web.test/child": "404", "web.test/any": "404",
+                "web.test/": "404", "x.wild.test/own": "b /own", "x.wild.test/any": "404",
+                "free.test/child": "c /child",
+                "free.test/any": "c /any", "free.test/own": "c /own", "free.net/own": "b /own", "free.net/": "c /",
+                "web.test/own/x": "a /own/x", "free.net/own/x": "c /own/x",
+            ] {
+                #expect(try proxy.get(url) == answer, "\(url)")
+            }
+            proxy.endpoints["b"] = ["tls"]
+            try await proxy.apply()
+            #expect(try ["free.net", "secure.test", "web.test"].map(proxy.certificate) == ["pod", "web", ""])
+        }
+    }
+
+    /// A redirect without a hostname is the usual way to send all routes of a Gateway to HTTPS.
+    @Test func theRoutesOfOneGatewayServeEachOthersHosts() async throws {
+        try await LiveProxy.run { proxy in
+            let all = "allowedRoutes: {namespaces: {from: All}}"
+            try proxy.scene.gateway("web", "{name: http, port: \(LiveProxy.http), protocol: HTTP, \(all)}")
+            try proxy.scene.add(.httpRoute, "rest", "parentRefs: [{name: web}], rules: [{\(Self.to("a"))}]")
+            let rule = "{matches: [{path: {value: /app}}, {method: '-m'}], \(Self.to("b"))}"
+            let parent = "parentRefs: [{name: web, namespace: default}]"
+            try proxy.scene.add(.httpRoute, "app", in: "other", "\(parent), hostnames: [web.test], rules: [\(rule)]")
+            try await proxy.apply()
+            #expect(try ["web.test/app", "web.test/"].map { try proxy.get($0) } == ["b /app", "a /"])
+        }
+    }
+
+    @Test func theNarrowestCertificateWinsWhateverItsKey() async throws {
+        try await LiveProxy.run { proxy in
+            proxy.scene.secret("exact", try LiveProxy.rsaKeyPair("exact"))
+            try proxy.scene.ingress("exact", "tls: [{hosts: [a.shop.test, a.crowd.test], secretName: exact}]")
+            // More exclusions than one line of HAProxy's list can hold.
+            for number in 0..<2 {
+                let hosts = (0..<1100).map { "h\(number)-\($0).crowd.test" }.joined(separator: ", ")
+                try proxy.scene.ingress("crowd\(number)", "tls: [{hosts: [\(hosts)], secretName: exact}]")
+            }
+            proxy.scene.secret("wild", in: "other", try Scene.keyPair("wild"))
+            let tls = "tls: [{hosts: ['*.shop.test', '*.crowd.test'], secretName: wild}]"
+            let rule = Scene.rule("b.crowd.test", Scene.path("/", to: "a"))
+            try proxy.scene.ingress("wild", in: "other", "\(tls), rules: [\(rule)]")
+            try await proxy.apply()
+            let hosts = ["a.shop.test", "b.shop.test", "a.crowd.test", "b.crowd.test"]
+            #expect(try hosts.map(proxy.certificate) == ["exact", "wild", "exact", "wild"])
+            #expect(proxy.driver.omissions.map { $0.contains("*.crowd.test") } == [true])
+        }
+    }
+
+    @Test func aListenersWildcardHasItsCertificateAtAnyDepth() async throws {
+        try await LiveProxy.run { proxy in
+            proxy.scene.secret("wild", try Scene.keyPair("wild", for: ["*.named.test"]))
+            let tls = "tls: {certificateRefs: [{name: wild}]}"
+            try proxy.scene.gateway("web", "{name: tls, port: 18443, protocol: HTTPS, hostname: '*.test', \(tls)}")
+            let hosts = "hostnames: [deep.app.test, '*.pods.test']"
+            try proxy.scene.add(.httpRoute, "deep", "parentRefs: [{name: web}], \(hosts), rules: [{\(Self.to("a"))}]")
+            try await proxy.apply()
+            #expect(try proxy.get("https://deep.app.test") == "a /")
+            let names = ["app.test", "x.pods.test", "x.named.test", "other.net"]
+            #expect(try names.map(proxy.certificate) == ["wild", "wild", "wild", ""])
+        }
+    }
+
+    @Test func badCertificatesOfOneNamespaceDoNotHoldUpTheOthers() async throws {
+        try await LiveProxy.run { proxy in
+            for number in 0..<6 {
+                var flawed = try Scene.keyPair("flawed")
+                flawed.certificatePEM += "\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----"
+                proxy.scene.secret("s\(number)", in: "other", flawed)
+                try proxy.scene.ingress(
+                    "i\(number)",
+                    in: "other",
+                    "tls: [{hosts: [h\(number).test], secretName: s\(number)}]"
+                )
+            }
+            proxy.scene.secret("web", try Scene.keyPair("web"))
+            try proxy.scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}]")
+            try await proxy.apply()
+            #expect(try proxy.certificate(of: "web.test") == "web" && proxy.driver.omissions.count == 4)
+            try await proxy.apply()
+            #expect(proxy.driver.omissions.count == 6)
+        }
+    }
+
+    /// These sockets believe what they are told about the client's address and the backend.
+    @Test func internalSocketsAreClosedToLocalUsers() async throws {
+        try await LiveProxy.run { proxy in
+            proxy.scene.secret("web", try Scene.keyPair("web"))
+            try proxy.scene.ingress("web", "tls: [{hosts: [web.test], secretName: web}], \(Self.root)")
+            let rule = Scene.rule("through.test", Scene.path("/", to: "b"))
+            try proxy.scene.ingress("through", nginx: ["ssl-passthrough": "true"], "rules: [\(rule)]")
+            try proxy.scene.gateway("web", Self.listener)
+            let mirror = "filters: [{type: RequestMirror, requestMirror: {backendRef: {name: c, port: 80}}}]"
+            try proxy.scene.add(
+                .httpRoute,
+                "mirror",
+                "parentRefs: [{name: web}], rules: [{\(mirror), \(Self.to("a"))}]"
+            )
+            try await proxy.apply()
+            #expect(try proxy.get("https://web.test") == "a /")
+            let sockets = String(decoding: try Files.read("/proc/net/unix"), as: UTF8.self)
+            #expect(!sockets.contains("@martlet-"))
+            for name in ["\(LiveProxy.https)", "mirror"] {
+                let path = "\(proxy.process.directory)/\(HAProxyConfiguration.jail)/\(name)"
+                func connects(as user: String) throws -> Bool {
+                    let curl = ["curl", "-so", "/dev/null", "-w", "%{exitcode}", "--unix-socket", path, "web.test"]
+                    let child = Child(path: "/usr/bin/setpriv", arguments: ["--reuid", user] + curl)
+                    let couldNotConnect = Array("7".utf8)
+                    return try child.run(silenceMilliseconds: 120_000).output != couldNotConnect
+                }
+                #expect(try ["root", "nobody", "haproxy"].map(connects) == [true, false, false], "\(name)")
+            }
+        }
+    }
+
     @Test func routesMatchInTheOrderOfPrecedence() async throws {
         try await LiveProxy.run { proxy in
             try proxy.scene.gateway("web", Self.listener)
@@ -273,13 +405,11 @@ struct RoutingTests {
                 try await proxy.apply()
                 #expect(try proxy.get("web.test/{x,y}") == answer)
             }
-            if LiveProxy.hasIPv6 {
-                proxy.podAddress = "::1"
-                try await proxy.apply()
-                #expect(
-                    try proxy.get("[::1]:18080", "-H", "Host: web.test", write: "%header{x-from}") == "::1 http ::1"
-                )
-            }
+            proxy.podAddress = "::1"
+            try await proxy.apply()
+            #expect(
+                try proxy.get("[::1]:18080", "-H", "Host: web.test", write: "%header{x-from}") == "::1 http ::1"
+            )
             #expect(try await proxy.worker() == worker)
             proxy.endpoints["a"] = (1...20).map { "\($0)" }
             try await proxy.apply()

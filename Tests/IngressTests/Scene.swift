@@ -17,6 +17,13 @@ struct Scene {
         var problems: [String: [String]]
         /// By the names of the objects whose status changes.
         var statuses: [String: JSONValue]
+        var whole: ClusterTranslation
+
+        /// The hosts that have rules, each with the namespace of the rule, without repeats and in order.
+        var served: [String] {
+            let rules = self.table.ports.flatMap { $0.rules + $0.passthrough }
+            return Set(rules.map { "\($0.host.text) \($0.scopes?.first?.rawValue ?? "")" }).sorted()
+        }
     }
 
     static let start = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
@@ -24,6 +31,8 @@ struct Scene {
     var world = World()
     var documents: [GatewayDocument] = []
     var ports = IngressPorts()
+    /// The record of the claims to hosts.
+    var claims = CoreV1.ConfigMap()
     private var age = 0
 
     init() throws {
@@ -89,10 +98,17 @@ struct Scene {
         _ name: String,
         in namespace: String = "default",
         nginx: [String: String] = [:],
+        sharedWith guests: String? = nil,
         _ spec: String
     ) throws {
         var ingress = try NetworkingV1.Ingress(json: self.object(name, in: namespace, spec: spec).encoded)
         for (key, value) in nginx { ingress.metadata.annotations["nginx.ingress.kubernetes.io/\(key)"] = value }
+        ingress.metadata.annotations[IngressNames.sharingAnnotation] = guests
+        // An Ingress that exists is edited, and keeps its age.
+        if let old = self.world.get(NetworkingV1.Ingress.self, ObjectKey(ingress.metadata)) {
+            ingress.metadata.creationTimestamp = old.metadata.creationTimestamp
+        }
+        ingress.metadata.resourceVersion = "\(self.tick())"
         self.world.insert(ingress)
     }
 
@@ -105,16 +121,30 @@ struct Scene {
     }
 
     func translate(now: Instant = Self.start) -> Outcome {
-        var builder = TableBuilder(world: self.world, ports: self.ports)
-        let statuses = GatewayTranslation(GatewayDocuments(self.documents), now: now, into: &builder).statuses
-        let problems = IngressTranslation(into: &builder).problems.map { key, problems in
+        let whole = ClusterTranslation(
+            world: self.world,
+            documents: GatewayDocuments(self.documents),
+            ports: self.ports,
+            memory: .init(claims: HostClaim.all(in: self.claims)),
+            now: now
+        )
+        let problems = whole.problems.map { key, problems in
             (key.name, problems.map { "\($0.reason) \($0.message.prefix { $0 != ":" })" })
         }
         return Outcome(
-            table: builder.table,
+            table: whole.table,
             problems: Dictionary(uniqueKeysWithValues: problems),
-            statuses: Dictionary(uniqueKeysWithValues: statuses.map { ($0.document.key.name, $0.status) })
+            statuses: Dictionary(uniqueKeysWithValues: whole.statuses.map { ($0.document.key.name, $0.status) }),
+            whole: whole
         )
+    }
+
+    /// Translates, and records the claims for the next translation, as the controller does.
+    @discardableResult
+    mutating func pass() -> Outcome {
+        let outcome = self.translate()
+        self.claims = HostClaim.configMap(for: outcome.whole.memory.claims)
+        return outcome
     }
 
     private mutating func tick() -> Int {

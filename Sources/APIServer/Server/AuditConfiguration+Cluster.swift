@@ -28,6 +28,7 @@ extension APIServer.AuditConfiguration {
           - system:kube-proxy
           - system:kube-dns
           - system:martlet
+          - system:martlet:ingress-controller
           verbs: [get, list, watch]
         - level: None
           users: *components

@@ -12,7 +12,7 @@ extension Cluster {
     /// `CertificateRenewal` after keys and the kubeconfig.
     func keepRestored() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("upkeep"))
-        let caches = try DefaultObjects.Caches(informers)
+        let caches = try DefaultObjects.Caches(informers, ingressNodes: self.options.ingressNodes)
         let joinObjects = self.options.endpoint.map {
             JoinObjects(options: self.options, endpoint: $0, authorityPEM: self.identity.authority.certificatePEM)
         }
@@ -26,12 +26,19 @@ extension Cluster {
 
     /// Brings back what is missing or changed by now. What cannot be brought back keeps nothing else from it.
     func restore(caches: DefaultObjects.Caches? = nil) async {
+        await Self.attempt(self.logger) {
+            try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches?.policy)
+            guard self.isStoreLeader, let caches else { return }
+            try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches.policy)
+        }
         guard self.isStoreLeader else { return }
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
         }
         if self.options.hasIngress {
-            await Self.attempt(self.logger) { try await IngressObjects.keep(self.ownClient, caches: caches?.ingress) }
+            await Self.attempt(self.logger) {
+                try await IngressObjects.keep(self.ownClient, nodes: self.options.ingressNodes, caches: caches?.ingress)
+            }
         }
         guard self.options.hasLocalVolumes else { return }
         await Self.attempt(self.logger) { try await StorageObjects.keep(self.ownClient, caches: caches?.storage) }
@@ -87,7 +94,7 @@ extension Cluster {
     }
 
     /// Takes over the keys that a rotation has published, until the task is cancelled.
-    /// - Throws: `AuthorityRotated` once the files hold another CA.
+    /// - Throws: `AuthorityRotated` once the files hold other CAs or service account keys.
     func followSharedKeys() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("shared-keys"))
         let published = try informers.informer(CoreV1.ConfigMap.self, named: KeyRotation.configMap)
@@ -100,7 +107,7 @@ extension Cluster {
             await Self.attempt(self.logger) {
                 guard try keys.generation > SharedKeys.generation(in: self.layout.pki) else { return }
                 try keys.write(to: self.layout.pki)
-                isRotated = keys.authorityPEM != self.identity.authority.certificatePEM
+                isRotated = try !self.identity.isUpToDate()
             }
             if isRotated { throw AuthorityRotated() }
         }

@@ -46,6 +46,7 @@ extension ClusterOptions {
         if !self.hasIngress { flags["--ingress"] = "false" }
         if self.ingressHTTPPort != 80 { flags["--ingress-http-port"] = "\(self.ingressHTTPPort)" }
         if self.ingressHTTPSPort != 443 { flags["--ingress-https-port"] = "\(self.ingressHTTPSPort)" }
+        if !self.ingressNodes.isEverything { flags["--ingress-node-selector"] = self.ingressNodes.description }
         if self.installsSnapshotDefinitions { flags["--volume-snapshots"] = "true" }
         if self.hasAdminNetworkPolicy { flags["--admin-network-policy"] = "true" }
         if self.isWorker { flags["--worker"] = "true" }
@@ -68,7 +69,7 @@ extension ClusterOptions {
     var controlPlaneFlags: [String: String] {
         var names = Set(self.serverFlags.keys).union([
             "--secure-port", "--control-plane-vip", "--apiserver-cert-extra-sans", "--terminated-pod-gc-threshold",
-            "--load-balancers", "--load-balancer-pool",
+            "--load-balancers", "--load-balancer-pool", "--ingress-node-selector",
         ])
         // Without a load balancer or a virtual IP, each names itself.
         if self.endpoint != self.ownEndpoint { names.insert("--control-plane-endpoint") }

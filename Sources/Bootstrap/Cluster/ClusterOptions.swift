@@ -59,6 +59,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var ingressHTTPPort = 80
     /// The nodes' port for Ingresses with TLS.
     var ingressHTTPSPort = 443
+    /// The nodes that serve ingress, and that therefore get the private keys of its certificates.
+    var ingressNodes = LabelSelector.everything
     /// True if the definitions of VolumeSnapshots are made at the start.
     var installsSnapshotDefinitions = false
     /// True if the definitions of AdminNetworkPolicies are made at the start, and nodes enforce them.

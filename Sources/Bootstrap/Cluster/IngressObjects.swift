@@ -3,56 +3,110 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The objects of the ingress controller: its IngressClass, and the nodes' right to read its routing table.
+/// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
 enum IngressObjects {
     /// Informers of the objects: one that is right in its cache costs the API server no request.
     struct Caches: Sendable {
         let classes: Informer<NetworkingV1.IngressClass>
-        let role: Informer<RBACV1.Role>
-        let binding: Informer<RBACV1.RoleBinding>
+        let clusterRole: Informer<RBACV1.ClusterRole>
+        let clusterBindings: Informer<RBACV1.ClusterRoleBinding>
+        let roles: Informer<RBACV1.Role>
+        let bindings: Informer<RBACV1.RoleBinding>
+        /// The nodes that serve ingress; nil if all do.
+        let nodes: Informer<CoreV1.Node>?
 
-        init(_ informers: SharedInformers) throws {
+        init(_ informers: SharedInformers, nodes selector: LabelSelector) throws {
             self.classes = try informers.informer()
-            self.role = try informers.informer(RBACV1.Role.self, named: IngressObjects.roleKey)
-            self.binding = try informers.informer(RBACV1.RoleBinding.self, named: IngressObjects.roleKey)
+            self.clusterRole = try informers.informer(fieldSelector: "metadata.name=\(IngressObjects.controllerRole)")
+            self.clusterBindings = try informers.informer()
+            self.roles = try informers.informer(namespace: PublishedTable.namespace)
+            self.bindings = try informers.informer(namespace: PublishedTable.namespace)
+            self.nodes =
+                selector.isEverything
+                ? nil : try informers.informer(CoreV1.Node.self, labelSelector: selector.description)
         }
     }
 
     private static let className = "martlet"
-    private static let roleKey = ObjectKey(namespace: PublishedTable.namespace, name: "martlet:ingress-proxy")
+    private static let controllerRole = "martlet:ingress-controller"
+    private static let candidateRole = "martlet:ingress-candidate"
 
     /// Makes what is missing, and corrects the rights.
-    static func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        let metadata = MetaV1.ObjectMeta {
-            ($0.namespace, $0.name) = (Self.roleKey.namespace, Self.roleKey.name)
-            $0.annotations = [DefaultObjects.autoupdate: "true"]
-        }
-        let role = RBACV1.Role {
-            $0.metadata = metadata
-            $0.rules = [
-                RBACV1.PolicyRule {
-                    ($0.verbs, $0.apiGroups, $0.resources) = (["get", "list", "watch"], [""], ["secrets"])
-                    $0.resourceNames = PublishedTable.names
+    /// - Parameter selector: chooses the nodes that may read the routing table, and that therefore serve it.
+    static func keep(_ client: KubernetesClient, nodes selector: LabelSelector, caches: Caches?) async throws {
+        let controller = RBACV1.Subject(kind: "User", name: ClusterCertificate.ingressControllerName)
+        // The proxy of a control plane has this name. Its machine holds all Secrets anyway.
+        let controlPlanes = RBACV1.Subject(kind: "User", name: "system:kube-proxy")
+        let allNodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
+        var serving = [allNodes]
+        if !selector.isEverything {
+            let nodes: [CoreV1.Node] =
+                if let cache = caches?.nodes {
+                    cache.list()
+                } else {
+                    try await client.list(CoreV1.Node.self).items.filter { selector.matches($0.metadata.labels) }
                 }
-            ]
+            serving = nodes.map { RBACV1.Subject(kind: "User", name: "system:node:\($0.metadata.name)") }
         }
-        try await DefaultObjects.keep(role, client, cache: caches?.role) { found in
+        for (name, rules, subjects) in [
+            (IngressNames.proxyRole, IngressRoles.proxy, [controlPlanes] + serving),
+            (Self.candidateRole, IngressRoles.candidate, [controlPlanes, allNodes]),
+            (Self.controllerRole, IngressRoles.publisher, [controller]),
+        ] {
+            try await Self.keepRole(name, rules: rules, for: subjects, client: client, caches: caches)
+        }
+        try await Self.keepClusterRole(for: controller, client: client, caches: caches)
+        try await Self.keepClass(client, cache: caches?.classes)
+    }
+
+    /// Keeps a Role in `kube-system`, and a RoleBinding of the same name with exactly these subjects.
+    private static func keepRole(
+        _ name: String,
+        rules: [RBACV1.PolicyRule],
+        for subjects: [RBACV1.Subject],
+        client: KubernetesClient,
+        caches: Caches?
+    ) async throws {
+        let metadata = Self.metadata(name, namespace: PublishedTable.namespace)
+        let role = RBACV1.Role { ($0.metadata, $0.rules) = (metadata, rules) }
+        try await DefaultObjects.keep(role, client, cache: caches?.roles) { found in
+            var right = found
+            if found.metadata.annotations[DefaultObjects.autoupdate] != "false" { right.rules = rules }
+            return right
+        }
+        let binding = RBACV1.RoleBinding {
+            ($0.metadata, $0.roleRef, $0.subjects) = (metadata, RBACV1.RoleRef(kind: "Role", name: name), subjects)
+        }
+        try await DefaultObjects.keep(binding, client, cache: caches?.bindings) { found in
+            guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
+            var right = found
+            right.subjects = subjects
+            return found.roleRef == binding.roleRef ? right : nil
+        }
+    }
+
+    private static func keepClusterRole(for subject: RBACV1.Subject, client: KubernetesClient, caches: Caches?)
+        async throws
+    {
+        let metadata = Self.metadata(Self.controllerRole, namespace: "")
+        let role = RBACV1.ClusterRole { ($0.metadata, $0.rules) = (metadata, IngressRoles.controller) }
+        try await DefaultObjects.keep(role, client, cache: caches?.clusterRole) { found in
             var right = found
             if found.metadata.annotations[DefaultObjects.autoupdate] != "false" { right.rules = role.rules }
             return right
         }
-        let binding = RBACV1.RoleBinding {
-            $0.metadata = metadata
-            $0.roleRef = RBACV1.RoleRef(kind: "Role", name: Self.roleKey.name)
-            $0.subjects = [.init(kind: "User", name: "system:kube-proxy"), .init(kind: "Group", name: "system:nodes")]
+        let binding = RBACV1.ClusterRoleBinding {
+            ($0.metadata, $0.subjects) = (metadata, [subject])
+            $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: Self.controllerRole)
         }
-        try await DefaultObjects.keep(binding, client, cache: caches?.binding) { found in
-            guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
-            var right = found
-            right.subjects = binding.subjects
-            return found.roleRef == binding.roleRef ? right : nil
+        try await DefaultObjects.keep(binding: binding, client, cache: caches?.clusterBindings)
+    }
+
+    private static func metadata(_ name: String, namespace: String) -> MetaV1.ObjectMeta {
+        MetaV1.ObjectMeta {
+            ($0.namespace, $0.name) = (namespace, name)
+            $0.annotations = [DefaultObjects.autoupdate: "true"]
         }
-        try await Self.keepClass(client, cache: caches?.classes)
     }
 
     /// A class that has its name is left as it is; and it is the default only where there is no other.
@@ -87,6 +141,7 @@ extension ClusterOptions {
         (ports.http, ports.https) = (self.ingressHTTPPort, self.ingressHTTPSPort)
         let own = [22, self.securePort, self.storePort, self.storePeerPort, self.kubeletPort, self.dnsPort]
         ports.reserved = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
+        ports.nodes = self.ingressNodes
         return ports
     }
 }

@@ -15,7 +15,7 @@ struct GatewayCache {
     init(resources: [GatewayKind: GroupVersionResource]) { self.resources = resources }
 
     /// The documents for the objects that the informers have seen.
-    mutating func read(_ world: World, client: KubernetesClient) async throws -> GatewayDocuments {
+    mutating func read(_ world: World, client: KubernetesClient) async throws -> [GatewayDocument] {
         for (kind, resource) in self.resources {
             let store = world[resource]
             var known = (self.documents[kind] ?? [:]).filter { key, document in
@@ -28,7 +28,7 @@ struct GatewayCache {
             }
             self.documents[kind] = known
         }
-        return GatewayDocuments(self.documents.values.flatMap(\.values))
+        return self.documents.values.flatMap(\.values)
     }
 
     /// Replaces an object's status, unless the object has changed since it was read.

@@ -77,7 +77,7 @@ package struct IngressController: Sendable {
         guard let identity = self.leaderElectionIdentity else { return try await body() }
         try await LeaderElector(
             client: self.client,
-            name: "martlet-ingress",
+            name: IngressNames.lease,
             identity: identity,
             clock: self.clock,
             logger: self.logger

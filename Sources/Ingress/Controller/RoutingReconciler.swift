@@ -12,7 +12,13 @@ struct RoutingReconciler {
     private static let retryInterval = Duration.seconds(2)
     /// Events expire after an hour, and are all that tells of an Ingress's problems.
     private static let reminderInterval = Duration.seconds(1800)
-    private static let eventsPerIngressMax = 10
+    private static let eventsPerObjectMax = 10
+    private static let component = "ingress-controller"
+    private static let claimsScope = InformerScope(
+        CoreV1.ConfigMap.resource,
+        namespace: HostClaim.configMapKey.namespace,
+        fieldSelector: "metadata.name=\(HostClaim.configMapKey.name)"
+    )
 
     private let ports: IngressPorts
     private let client: KubernetesClient
@@ -20,14 +26,15 @@ struct RoutingReconciler {
     private let logger: Logger
     private let events: EventRecorder
     private var gateways: GatewayCache
-    private var checks = KeyPairChecks()
+    /// Nil until the claims of the former leader have been read.
+    private var memory: ClusterTranslation.Memory?
     /// By their UIDs, the Ingresses that are ours, with the problems that were last recorded.
     private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
     private var hasFailed = false
 
     init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
         (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
-        self.events = EventRecorder(client: client, component: "ingress-controller", clock: clock, logger: logger)
+        self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
     }
 
     /// Runs until cancelled.
@@ -52,6 +59,7 @@ struct RoutingReconciler {
         {
             informers.onChange(InformerScope(resource)) { _ in bell.ring() }
         }
+        informers.onChange(Self.claimsScope) { _ in bell.ring() }
         informers.watch(CoreV1.Namespace.self, ringing: bell) { $1.metadata.labels = $0.metadata.labels }
         informers.watch(CoreV1.Service.self, ringing: bell) {
             ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
@@ -63,7 +71,7 @@ struct RoutingReconciler {
             kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
         }
         informers.watch(CoreV1.Node.self, ringing: bell) { node, kept in
-            kept.status.addresses = node.status.addresses
+            (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
             kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
                 CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
             }
@@ -88,19 +96,19 @@ struct RoutingReconciler {
 
     private mutating func pass(_ world: World) async throws {
         let documents = try await self.gateways.read(world, client: self.client)
-        var builder = TableBuilder(world: world, ports: self.ports, checks: self.checks)
-        // Gateways first: they are the operators', and win over an Ingress with the same host and path.
-        let statuses = GatewayTranslation(documents, now: self.clock.now(), into: &builder).statuses
-        let problems = IngressTranslation(into: &builder).problems
-        self.checks = builder.checks
-        try await self.publish(builder.table, in: world)
-        for (document, status) in statuses {
-            await self.attempt { try await $0.gateways.write(status: status, of: document, client: $0.client) }
+        let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
+        let translation = try await offloaded {
+            ClusterTranslation(world: world, documents: .init(documents), ports: ports, memory: memory, now: now)
         }
+        self.memory = translation.memory
+        // The claims go first, so that the next leader knows the owner of every host that has been served.
+        await self.attempt { try await $0.record(translation.memory.claims, in: world) }
+        try await self.publish(translation.table, in: world)
+        for update in translation.statuses { await self.attempt { try await $0.write(update) } }
         let ingresses = world.list(NetworkingV1.Ingress.self)
         let uids = Set(ingresses.map(\.metadata.uid))
         self.reported = self.reported.filter { uids.contains($0.key) }
-        let addresses = builder.addresses
+        let (problems, addresses) = (translation.problems, translation.addresses)
         for ingress in ingresses {
             await self.attempt {
                 try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
@@ -108,15 +116,64 @@ struct RoutingReconciler {
         }
     }
 
+    /// The memory of the last pass, or for the first one the recorded claims, read past the cache.
+    private func recall() async throws -> ClusterTranslation.Memory {
+        if let memory = self.memory { return memory }
+        let key = HostClaim.configMapKey
+        do {
+            let found = try await self.client.get(CoreV1.ConfigMap.self, namespace: key.namespace, name: key.name)
+            return ClusterTranslation.Memory(claims: HostClaim.all(in: found))
+        } catch let error as StatusError where error.isNotFound {
+            return ClusterTranslation.Memory()
+        }
+    }
+
+    private func record(_ claims: [HostClaim], in world: World) async throws {
+        var configMap = HostClaim.configMap(for: claims)
+        guard let old = world[Self.claimsScope][HostClaim.configMapKey].map(CoreV1.ConfigMap.init(underlying:)) else {
+            return try await self.create(configMap)
+        }
+        guard old.data != configMap.data else { return }
+        configMap.metadata.resourceVersion = old.metadata.resourceVersion
+        try await self.client.update(configMap)
+    }
+
+    /// Creates an object by server-side apply, because RBAC can limit that to certain names, and a POST it cannot.
+    private func create<T: TypedMessage>(_ object: T) async throws {
+        var options = WriteOptions()
+        options.fieldManager = Self.component
+        let (namespace, name) = (object.objectMeta.namespace, object.objectMeta.name)
+        _ = try await self.client.patch(
+            T.self,
+            namespace: namespace,
+            name: name,
+            patchType: .apply,
+            bytes: object.json(),
+            options: options
+        )
+    }
+
+    private func write(_ update: GatewayTranslation.Update) async throws {
+        let document = update.document
+        try await self.gateways.write(status: update.status, of: document, client: self.client)
+        let reference = CoreV1.ObjectReference {
+            ($0.apiVersion, $0.kind) = (document.json["apiVersion"]?.string ?? "", document.kind.rawValue)
+            ($0.namespace, $0.name, $0.uid) = (document.key.namespace, document.key.name, document.metadata.uid)
+        }
+        for problem in update.warnings.prefix(Self.eventsPerObjectMax) {
+            self.events.record(reference, .warning, reason: problem.reason, message: problem.message)
+        }
+    }
+
     private func publish(_ table: RoutingTable, in world: World) async throws {
-        let secrets = try PublishedTable.secrets(for: table)
+        let secrets = try await offloaded { try PublishedTable.secrets(for: table) }
         for var secret in secrets.reversed() {
             if let old = world.get(CoreV1.Secret.self, ObjectKey(secret.metadata)) {
                 guard old.data != secret.data else { continue }
                 secret.metadata.resourceVersion = old.metadata.resourceVersion
                 try await self.client.update(secret)
             } else {
-                try await self.client.create(secret)
+                try await self.create(secret)
             }
         }
         for name in PublishedTable.names.dropFirst(secrets.count)
@@ -141,7 +198,7 @@ struct RoutingReconciler {
             return self.reported[uid] = nil
         }
         if last.map({ $0.problems != problems || now - $0.time >= Self.reminderInterval }) ?? true {
-            for problem in problems.prefix(Self.eventsPerIngressMax) {
+            for problem in problems.prefix(Self.eventsPerObjectMax) {
                 self.events.record(ingress, .warning, reason: problem.reason, message: problem.message)
             }
             self.reported[uid] = (problems, now)

@@ -46,6 +46,21 @@ struct DocumentField: Sendable {
         (self.value?.array ?? []).enumerated().map { DocumentField(value: $1, path: "\(self.path)[\($0)]") }
     }
 
+    /// The elements of a list that must not be longer than the Gateway API's own CRDs allow.
+    func elements(atMost limit: Int) throws(FieldProblem) -> [DocumentField] {
+        guard self.value?.array?.count ?? 0 <= limit else {
+            throw .unsupported(self.path, "must have \(limit) entries at most")
+        }
+        return self.elements
+    }
+
+    /// The text, as the hostname of a listener or a route.
+    func host() throws(FieldProblem) -> HostPattern {
+        let host = HostPattern(gateway: self.string ?? "")
+        guard host.isValid else { throw .unsupported(self.path, "must be a DNS name in lower case, or *. and one") }
+        return host
+    }
+
     /// The number, which must lie in a range.
     func number(in range: ClosedRange<Int>, default standard: Int? = nil) throws(FieldProblem) -> Int {
         guard let number = self.number ?? standard, range.contains(number) else {
@@ -75,10 +90,40 @@ struct DocumentField: Sendable {
 
 /// The objects of the Gateway API in a cluster.
 struct GatewayDocuments: Sendable {
+    /// One pair of `from` and `to` in a ReferenceGrant.
+    private struct Grant: Hashable {
+        var sourceKind: String?
+        var sourceNamespace: String?
+        var kind: String?
+        var namespace: String
+        /// Nil for all objects of the kind.
+        var name: String?
+    }
+
+    /// The most entries that a ReferenceGrant has in `from` and in `to`.
+    private static let grantEntriesMax = 16
+
     private let byKind: [GatewayKind: [GatewayDocument]]
+    private var grants: Set<Grant> = []
 
     init(_ documents: [GatewayDocument]) {
         self.byKind = Dictionary(grouping: documents.sorted { $0.metadata.precedes($1.metadata) }, by: \.kind)
+        for grant in self[.referenceGrant] {
+            let sources = grant.spec["from"].elements.prefix(Self.grantEntriesMax)
+            for to in grant.spec["to"].elements.prefix(Self.grantEntriesMax) where to["group"].string ?? "" == "" {
+                for from in sources where from["group"].string == GatewayKind.group {
+                    self.grants.insert(
+                        Grant(
+                            sourceKind: from["kind"].string,
+                            sourceNamespace: from["namespace"].string,
+                            kind: to["kind"].string,
+                            namespace: grant.metadata.namespace,
+                            name: to["name"].string
+                        )
+                    )
+                }
+            }
+        }
     }
 
     /// The oldest first.
@@ -95,16 +140,11 @@ struct GatewayDocuments: Sendable {
         }
         let own = source.metadata.namespace
         let key = ObjectKey(namespace: reference["namespace"].string ?? own, name: reference["name"].string ?? "")
-        let isGranted = self[.referenceGrant].contains { grant in
-            grant.metadata.namespace == key.namespace
-                && grant.spec["from"].elements.contains { from in
-                    from["group"].string == GatewayKind.group && from["kind"].string == source.kind.rawValue
-                        && from["namespace"].string == own
-                }
-                && grant.spec["to"].elements.contains { to in
-                    to["group"].string ?? "" == "" && to["kind"].string == kind.name
-                        && to["name"].string ?? key.name == key.name
-                }
+        let from = source.kind.rawValue
+        let isGranted = [key.name, nil].contains { name in
+            self.grants.contains(
+                Grant(sourceKind: from, sourceNamespace: own, kind: kind.name, namespace: key.namespace, name: name)
+            )
         }
         guard key.namespace == own || isGranted else {
             throw FieldProblem(

@@ -4,10 +4,17 @@ internal import Wire
 
 /// A listener of a Gateway, and the state of its conditions.
 struct GatewayListener {
+    /// The charge for a listener, which may open a port, and for each of its certificates, in bytes of the table.
+    private static let bytes = 10_000
+    private static let certificateBytes = 1200
+    private static let certificatesMax = 64
+    /// A selector is matched for every route, so that it must be cheap.
+    private static let selectorBytesMax = 4096
+
     let field: DocumentField
     let gateway: ObjectKey
     let port: Int
-    let host: HostPattern
+    private(set) var host = HostPattern.any
     private(set) var kinds: [GatewayKind] = []
     private(set) var keyPairs: [(secret: ObjectKey, pem: String)] = []
     /// The reason why it is not accepted.
@@ -15,6 +22,10 @@ struct GatewayListener {
     var conflict: FieldProblem?
     private(set) var badReference: FieldProblem?
     var attachedRoutes = 0
+    /// The Secrets to which it may refer, each with the field that does.
+    private(set) var secrets: [(key: ObjectKey, field: String)] = []
+    /// The namespaces whose routes may attach; nil for the Gateway's own.
+    private var namespaces: LabelSelector?
 
     var name: String { self.field["name"].string ?? "" }
     var isTLS: Bool { self.field["protocol"].string != "HTTP" }
@@ -23,22 +34,70 @@ struct GatewayListener {
     var isProgrammed: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
     private var terminates: Bool { self.field["protocol"].string == "HTTPS" }
 
+    /// Its part of the table, without its key pairs.
+    var size: (rules: Int, bytes: Int) { (0, Self.bytes + self.secrets.count * Self.certificateBytes) }
+    var claim: HostClaim { HostClaim(host: self.host, namespace: self.gateway.namespace) }
+
     init(
         _ field: DocumentField,
         of gateway: GatewayDocument,
         in documents: GatewayDocuments,
-        builder: inout TableBuilder
+        ports: IngressPorts,
+        services: ServiceDirectory
     ) {
         (self.field, self.gateway) = (field, gateway.key)
         self.port = field["port"].number ?? 0
-        self.host = HostPattern(gateway: field["hostname"].string ?? "")
         do throws(FieldProblem) {
             try self.readKinds()
-            if let conflict = builder.conflict(onPort: self.port, at: field["port"].path) { throw conflict }
-            try self.checkPort(builder.ports)
-            if self.terminates { try self.readCertificates(of: gateway, in: documents, builder: &builder) }
+            self.host = try field["hostname"].host()
+            try self.readNamespaces()
+            if let conflict = services.conflict(onPort: self.port, at: field["port"].path) { throw conflict }
+            try self.checkPort(ports)
+            if self.terminates { try self.readCertificates(of: gateway, in: documents) }
         } catch {
             self.refusal = error
+        }
+    }
+
+    /// Gets its host, its room in the table and its key pairs, or the reasons why it cannot have them.
+    mutating func admit(to builder: inout TableBuilder) {
+        guard self.refusal == nil else { return }
+        let namespace = self.gateway.namespace
+        do throws(FieldProblem) {
+            try builder.reserve(bytes: self.size.bytes, for: namespace, at: self.field.path)
+        } catch {
+            return self.refusal = error
+        }
+        if var problem = builder.owners.problem(
+            with: self.claim,
+            through: self.gateway,
+            at: self.field["hostname"].path
+        ) {
+            if problem.reason == FieldProblem.hostConflict { problem.reason = "HostnameConflict" }
+            self.conflict = problem
+        }
+        for (key, field) in self.secrets {
+            do throws(FieldProblem) {
+                self.keyPairs.append((key, try builder.keyPair(key, for: namespace, at: field)))
+            } catch {
+                self.badReference = self.badReference ?? error
+            }
+        }
+    }
+
+    private mutating func readNamespaces() throws(FieldProblem) {
+        let namespaces = self.field["allowedRoutes"]["namespaces"]
+        switch namespaces["from"].string ?? "Same" {
+        case "Same": break
+        case "All": self.namespaces = .everything
+        case "Selector":
+            let json = namespaces["selector"].value?.encoded
+            guard json?.count ?? 0 <= Self.selectorBytesMax else {
+                throw .unsupported(namespaces["selector"].path, "must have \(Self.selectorBytesMax) bytes at most")
+            }
+            let selector = json.flatMap { try? MetaV1.LabelSelector(json: $0) }
+            self.namespaces = (try? LabelSelector(selector)) ?? .nothing
+        default: self.namespaces = .nothing
         }
     }
 
@@ -73,8 +132,7 @@ struct GatewayListener {
 
     private mutating func readCertificates(
         of gateway: GatewayDocument,
-        in documents: GatewayDocuments,
-        builder: inout TableBuilder
+        in documents: GatewayDocuments
     ) throws(FieldProblem) {
         for field in [gateway.spec["tls"]["frontend"], self.field["tls"]["frontendValidation"]] where field.exists {
             throw .unsupported(field.path, "client certificates are not supported")
@@ -83,10 +141,10 @@ struct GatewayListener {
         if references.elements.isEmpty {
             self.badReference = FieldProblem("InvalidCertificateRef", at: references.path, "is needed")
         }
-        for reference in references.elements {
+        for reference in try references.elements(atMost: Self.certificatesMax) {
             do throws(FieldProblem) {
                 let key = try documents.resolve(reference, to: ("Secret", "InvalidCertificateRef"), from: gateway)
-                self.keyPairs.append((key, try builder.keyPair(key, at: reference.path)))
+                self.secrets.append((key, reference.path))
             } catch {
                 self.badReference = self.badReference ?? error
             }
@@ -107,18 +165,10 @@ struct GatewayListener {
     }
 
     /// True if `allowedRoutes` lets a route attach.
-    func allows(_ route: GatewayDocument, in world: World) -> Bool {
-        guard self.kinds.contains(route.kind) else { return false }
-        let namespaces = self.field["allowedRoutes"]["namespaces"]
-        switch namespaces["from"].string ?? "Same" {
-        case "All": return true
-        case "Same": return route.metadata.namespace == self.gateway.namespace
-        case "Selector":
-            let selector = namespaces["selector"].value.flatMap { try? MetaV1.LabelSelector(json: $0.encoded) }
-            let namespace = world.get(CoreV1.Namespace.self, ObjectKey(name: route.metadata.namespace))
-            return namespace.flatMap { try? LabelSelector(selector).matches($0.metadata.labels) } ?? false
-        default: return false
-        }
+    /// - Parameter labels: those of the route's namespace.
+    func allows(_ route: GatewayDocument, labels: [String: String]) -> Bool {
+        self.kinds.contains(route.kind)
+            && self.namespaces?.matches(labels) ?? (route.metadata.namespace == self.gateway.namespace)
     }
 
     /// Its entry in the Gateway's status.

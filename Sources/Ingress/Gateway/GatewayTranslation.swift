@@ -5,6 +5,19 @@ internal import Wire
 
 /// Translates the Gateways of our classes with their routes, and decides their statuses.
 struct GatewayTranslation {
+    /// A new status for an object.
+    struct Update: Sendable {
+        var document: GatewayDocument
+        var status: JSONValue
+        /// The problems that other namespaces cause, or that no condition tells of. They are recorded as events.
+        var warnings: [FieldProblem]
+    }
+
+    /// A parent reference to one of our Gateways, and the places to which it attaches its route.
+    private typealias Attachment = (reference: DocumentField, parent: Parent, places: Result<[Place], FieldProblem>)
+    /// A listener to which a route attaches, with the hosts that both have.
+    private typealias Place = (listener: Int, hosts: [HostPattern])
+
     /// A Gateway of one of our classes.
     private struct Parent {
         var document: GatewayDocument
@@ -14,28 +27,88 @@ struct GatewayTranslation {
         var listeners: Range<Int>
     }
 
-    /// The objects whose status is to change, each with the new one.
-    private(set) var statuses: [(document: GatewayDocument, status: JSONValue)] = []
+    /// The limits of the Gateway API's own CRDs.
+    private static let listenersMax = 64
+    private static let parentsMax = 32
+    private static let hostnamesMax = 16
+
+    /// The objects whose status is to change.
+    private(set) var statuses: [Update] = []
     private let documents: GatewayDocuments
     private let now: Instant
+    /// The labels of all namespaces.
+    private let labels: [String: [String: String]]
     private var parents: [ObjectKey: Parent] = [:]
     private var listeners: [GatewayListener] = []
     private var rules: [(listener: Int, kind: GatewayKind, rule: RouteReader.Rule)] = []
 
-    init(_ documents: GatewayDocuments, now: Instant, into builder: inout TableBuilder) {
+    private var routes: [GatewayDocument] { [.httpRoute, .grpcRoute, .tlsRoute].flatMap { self.documents[$0] } }
+    /// The oldest first.
+    private var gateways: [Parent] { self.documents[.gateway].compactMap { self.parents[$0.key] } }
+
+    init(_ documents: GatewayDocuments, world: World, ports: IngressPorts, services: ServiceDirectory, now: Instant) {
         (self.documents, self.now) = (documents, now)
+        let namespaces = world.list(CoreV1.Namespace.self).map { ($0.metadata.name, $0.metadata.labels) }
+        self.labels = Dictionary(namespaces) { first, _ in first }
         let classes = self.acceptClasses()
         for gateway in documents[.gateway] {
             guard let isAccepted = classes[gateway.spec["gatewayClassName"].string ?? ""] else { continue }
-            self.add(gateway, isClassAccepted: isAccepted, builder: &builder)
+            let refusal = Self.refusal(of: gateway, isClassAccepted: isAccepted)
+            let start = self.listeners.count
+            for field in gateway.spec["listeners"].elements.prefix(Self.listenersMax) {
+                var listener = GatewayListener(field, of: gateway, in: documents, ports: ports, services: services)
+                listener.refusal = listener.refusal ?? refusal
+                self.listeners.append(listener)
+            }
+            self.parents[gateway.key] = Parent(
+                document: gateway,
+                refusal: refusal,
+                listeners: start..<self.listeners.count
+            )
         }
-        let routes = [.httpRoute, .grpcRoute, .tlsRoute].flatMap { documents[$0] }
-        for route in routes { self.attach(route, builder: &builder) }
+    }
+
+    /// Adds the hosts, the Secrets and the room that the listeners and the routes need.
+    func ask(_ demand: inout TableDemand) {
+        for parent in self.gateways {
+            let metadata = parent.document.metadata
+            let (sharing, since) = (HostRequest.Sharing(metadata), metadata.creationTimestamp.seconds)
+            for listener in self.listeners[parent.listeners] where listener.refusal == nil {
+                demand.hosts.append(
+                    .init(claim: listener.claim, gateway: listener.gateway, sharing: sharing, since: since)
+                )
+                demand.add(listener.size, for: metadata.namespace)
+                demand.keyPairs[metadata.namespace, default: []].formUnion(listener.secrets.map(\.key))
+            }
+        }
+        for route in self.routes {
+            let (namespace, sharing) = (route.metadata.namespace, HostRequest.Sharing(route.metadata))
+            let attachments = self.attachments(of: route)
+            for (_, parent, places) in attachments {
+                // A route that takes its listener's hostname must not get it before the Gateway does.
+                let since = max(
+                    route.metadata.creationTimestamp.seconds,
+                    parent.document.metadata.creationTimestamp.seconds
+                )
+                var seen: Set<HostPattern> = []
+                for host in ((try? places.get()) ?? []).flatMap(\.hosts) where seen.insert(host).inserted {
+                    let claim = HostClaim(host: host, namespace: namespace)
+                    demand.hosts.append(
+                        .init(claim: claim, gateway: parent.document.key, sharing: sharing, since: since)
+                    )
+                }
+            }
+            if !attachments.isEmpty { demand.add(Self.size(of: route, with: attachments), for: namespace) }
+        }
+    }
+
+    /// - Parameter addresses: those at which clients reach the Gateways.
+    mutating func add(to builder: inout TableBuilder, addresses: [String]) {
+        for index in self.listeners.indices { self.listeners[index].admit(to: &builder) }
+        self.findConflicts()
+        for route in self.routes { self.attach(route, builder: &builder) }
         self.program(&builder)
-        let addresses = builder.addresses
-        for gateway in documents[.gateway] {
-            if let parent = self.parents[gateway.key] { self.report(parent, addresses: addresses) }
-        }
+        for parent in self.gateways { self.report(parent, addresses: addresses) }
     }
 
     private func writer(for document: GatewayDocument) -> ConditionWriter {
@@ -43,11 +116,19 @@ struct GatewayTranslation {
     }
 
     /// Sets fields of an object's status; the others stay.
-    private mutating func set(_ fields: [String: JSONValue], of document: GatewayDocument) {
+    private mutating func set(
+        _ fields: [String: JSONValue],
+        of document: GatewayDocument,
+        problems: [FieldProblem] = []
+    ) {
         let old = document.json["status"]?.object ?? JSONObject()
         var status = old
         for (name, value) in fields.sorted(by: { $0.key < $1.key }) { status[name] = value }
-        if status != old { self.statuses.append((document, .object(status))) }
+        guard status != old else { return }
+        let reasons = [FieldProblem.hostConflict, "HostnameConflict", FieldProblem.shareExceeded]
+        let sharing = [HostRequest.Sharing(document.metadata).problem].compactMap(\.self)
+        let warnings = sharing + problems.filter { reasons.contains($0.reason) }
+        self.statuses.append(Update(document: document, status: .object(status), warnings: warnings))
     }
 
     /// - Returns: our classes by name, each true if it is accepted.
@@ -67,7 +148,7 @@ struct GatewayTranslation {
         field.exists ? FieldProblem("InvalidParameters", at: field.path, "this controller takes none") : nil
     }
 
-    private mutating func add(_ gateway: GatewayDocument, isClassAccepted: Bool, builder: inout TableBuilder) {
+    private static func refusal(of gateway: GatewayDocument, isClassAccepted: Bool) -> FieldProblem? {
         var refusal = Self.refusal(ofParameters: gateway.spec["infrastructure"]["parametersRef"])
         if !gateway.spec["addresses"].elements.isEmpty {
             refusal = FieldProblem(
@@ -79,57 +160,86 @@ struct GatewayTranslation {
         if !isClassAccepted {
             refusal = FieldProblem("Invalid", at: "spec.gatewayClassName", "the class is not accepted")
         }
-        var own = gateway.spec["listeners"].elements.prefix(64).map {
-            GatewayListener($0, of: gateway, in: self.documents, builder: &builder)
+        return refusal
+    }
+
+    /// An older Gateway keeps its listener; among those of one Gateway none wins.
+    private mutating func findConflicts() {
+        var accepted: [Int: [HostPattern: GatewayListener]] = [:]
+        var first: [Int: GatewayListener] = [:]
+        for parent in self.gateways {
+            let own = parent.listeners.filter { self.listeners[$0].isAccepted }
+            for index in own {
+                let listener = self.listeners[index]
+                // The accepted listeners of a port have one protocol, so that the first stands for all.
+                let older = [accepted[listener.port]?[listener.host], first[listener.port]].compactMap(\.self)
+                let rivals = older + own.filter { $0 != index }.map { self.listeners[$0] }
+                self.listeners[index].conflict = rivals.lazy.compactMap(listener.conflict).first
+            }
+            for listener in self.listeners[parent.listeners] where listener.isAccepted {
+                accepted[listener.port, default: [:]][listener.host] = listener
+                first[listener.port] = first[listener.port] ?? listener
+            }
         }
-        // An older Gateway keeps its listener; among those of one Gateway none wins.
-        let rivals = self.listeners.filter(\.isAccepted) + own.filter(\.isAccepted)
-        for index in own.indices {
-            own[index].refusal = own[index].refusal ?? refusal
-            guard own[index].isAccepted else { continue }
-            let listener = own[index]
-            let others = rivals.lazy.filter { $0.field.path != listener.field.path || $0.gateway != listener.gateway }
-            own[index].conflict = others.compactMap(listener.conflict).first
-        }
-        let range = self.listeners.count..<self.listeners.count + own.count
-        self.parents[gateway.key] = Parent(document: gateway, refusal: refusal, listeners: range)
-        self.listeners += own
     }
 
     private mutating func attach(_ route: GatewayDocument, builder: inout TableBuilder) {
         let controller = JSONValue.string(IngressNames.controller)
         let old = route.json["status"]?["parents"]?.array ?? []
-        var entries: [JSONValue] = []
-        var attached: Set<Int> = []
-        for reference in route.spec["parentRefs"].elements {
-            guard let parent = self.parent(reference, of: route), let named = reference.value else { continue }
-            var reader = RouteReader(route, in: self.documents, builder: builder)
-            var refusal: FieldProblem?
+        let attachments = self.attachments(of: route)
+        var reader = RouteReader(route, in: self.documents, services: builder.services)
+        var (fault, isRead): (FieldProblem?, Bool) = (nil, false)
+        do throws(FieldProblem) {
+            if !attachments.isEmpty {
+                try builder.reserve(Self.size(of: route, with: attachments), for: route.metadata.namespace)
+                // It is read even if it cannot attach: ResolvedRefs does not depend on that.
+                isRead = true
+                _ = try reader.rules(at: RouteReader.Origin())
+            }
+        } catch {
+            fault = error
+        }
+        var (entries, problems): ([JSONValue], [FieldProblem]) = ([], [])
+        for attachment in attachments {
+            var refusal = fault
             do throws(FieldProblem) {
-                // Read even if it cannot attach: ResolvedRefs does not depend on that.
-                let rules = try reader.rules(at: RouteReader.Origin())
-                let places = try self.places(for: route, at: reference, of: parent, in: builder.world)
-                    .filter { !attached.contains($0.listener) }
-                let hosts = places.reduce(0) { $0 + $1.hosts.count }
-                try builder.reserve(
-                    rules: rules.count * hosts,
-                    bytes: PublishedTable.size(of: rules.map(\.rule)) * hosts
-                )
-                for place in places { try self.add(&reader, kind: route.kind, at: place) }
-                attached.formUnion(places.map(\.listener))
+                if fault == nil { try self.add(route, by: attachment, reader: &reader, owners: builder.owners) }
             } catch {
                 refusal = error
             }
+            if let refusal, !problems.contains(refusal) { problems.append(refusal) }
+            let named = attachment.reference.value ?? .null
             let former = old.first { $0["controllerName"] == controller && $0["parentRef"] == named }
             let conditions = self.writer(for: route).conditions(
-                [.of("Accepted", unless: refusal), .of("ResolvedRefs", unless: reader.badReference)],
+                [.of("Accepted", unless: refusal)] + (isRead ? [.of("ResolvedRefs", unless: reader.badReference)] : []),
                 replacing: former?["conditions"]
             )
             entries.append(["parentRef": named, "controllerName": controller, "conditions": conditions])
         }
         // The order is left as it is, lest two controllers undo each other's.
         guard old.filter({ $0["controllerName"] == controller }) != entries else { return }
-        self.set(["parents": .array(old.filter { $0["controllerName"] != controller } + entries)], of: route)
+        let parents = JSONValue.array(old.filter { $0["controllerName"] != controller } + entries)
+        self.set(["parents": parents], of: route, problems: problems)
+    }
+
+    /// The references of a route to our Gateways. A listener that several of them name counts for the first.
+    private func attachments(of route: GatewayDocument) -> [Attachment] {
+        var attached: Set<Int> = []
+        return route.spec["parentRefs"].elements.prefix(Self.parentsMax).compactMap { reference in
+            guard let parent = self.parent(reference, of: route) else { return nil }
+            do throws(FieldProblem) {
+                let places = try self.places(for: route, at: reference, of: parent)
+                return (reference, parent, .success(places.filter { attached.insert($0.listener).inserted }))
+            } catch {
+                return (reference, parent, .failure(error))
+            }
+        }
+    }
+
+    private static func size(of route: GatewayDocument, with attachments: [Attachment]) -> (rules: Int, bytes: Int) {
+        let hosts = attachments.flatMap { ((try? $0.places.get()) ?? []).flatMap(\.hosts) }
+        let scope = attachments.map { RoutingScope(gateway: $0.parent.document.key).rawValue.utf8.count }.max() ?? 0
+        return RouteSize(route).total(hosts: hosts, scopeBytes: route.metadata.namespace.utf8.count + scope)
     }
 
     private func parent(_ reference: DocumentField, of route: GatewayDocument) -> Parent? {
@@ -144,9 +254,8 @@ struct GatewayTranslation {
     private func places(
         for route: GatewayDocument,
         at reference: DocumentField,
-        of parent: Parent,
-        in world: World
-    ) throws(FieldProblem) -> [(listener: Int, hosts: [HostPattern])] {
+        of parent: Parent
+    ) throws(FieldProblem) -> [Place] {
         let named = parent.listeners.filter { index in
             let listener = self.listeners[index]
             return reference["sectionName"].string ?? listener.name == listener.name
@@ -155,12 +264,16 @@ struct GatewayTranslation {
         guard !named.isEmpty else {
             throw FieldProblem("NoMatchingParent", at: reference.path, "no listener has this sectionName and port")
         }
-        let allowing = named.filter { self.listeners[$0].isAccepted && self.listeners[$0].allows(route, in: world) }
+        let labels = self.labels[route.metadata.namespace] ?? [:]
+        let allowing = named.filter {
+            self.listeners[$0].isAccepted && self.listeners[$0].allows(route, labels: labels)
+        }
         guard !allowing.isEmpty else {
             let text = "no accepted listener allows a \(route.kind.rawValue) of this namespace"
             throw FieldProblem("NotAllowedByListeners", at: reference.path, text)
         }
-        let hosts = route.spec["hostnames"].elements.map { HostPattern(gateway: $0.string ?? "") }
+        var hosts: [HostPattern] = []
+        for field in try route.spec["hostnames"].elements(atMost: Self.hostnamesMax) { hosts.append(try field.host()) }
         let places = allowing.map { index in
             (index, (hosts.isEmpty ? [.any] : hosts).compactMap(self.listeners[index].host.intersection))
         }.filter { !$1.isEmpty }
@@ -171,24 +284,37 @@ struct GatewayTranslation {
     }
 
     private mutating func add(
-        _ reader: inout RouteReader,
-        kind: GatewayKind,
-        at place: (listener: Int, hosts: [HostPattern])
+        _ route: GatewayDocument,
+        by attachment: Attachment,
+        reader: inout RouteReader,
+        owners: HostOwners
     ) throws(FieldProblem) {
-        let listener = self.listeners[place.listener]
-        for var rule in try reader.rules(at: .init(isTLS: listener.isTLS, port: listener.port)) {
-            for host in place.hosts {
-                rule.rule.host = host
-                self.rules.append((place.listener, kind, rule))
-            }
+        let (namespace, gateway) = (route.metadata.namespace, attachment.parent.document.key)
+        let places = try attachment.places.get()
+        for host in places.flatMap(\.hosts) {
+            let claim = HostClaim(host: host, namespace: namespace)
+            if let problem = owners.problem(with: claim, through: gateway, at: "spec.hostnames") { throw problem }
         }
-        self.listeners[place.listener].attachedRoutes += 1
+        for place in places {
+            let listener = self.listeners[place.listener]
+            for var rule in try reader.rules(at: .init(isTLS: listener.isTLS, port: listener.port)) {
+                rule.rule.scopes = [RoutingScope(namespace: namespace), RoutingScope(gateway: gateway)]
+                for host in place.hosts {
+                    rule.rule.host = host
+                    self.rules.append((place.listener, route.kind, rule))
+                }
+            }
+            self.listeners[place.listener].attachedRoutes += 1
+        }
     }
 
     private func program(_ builder: inout TableBuilder) {
         for listener in self.listeners where listener.isProgrammed {
             builder.table.edit(port: listener.port, isTLS: listener.isTLS) { _ in }
-            for keyPair in listener.keyPairs { builder.serve(keyPair, for: listener.host, port: listener.port) }
+            let scopes = [RoutingScope(namespace: listener.gateway.namespace), RoutingScope(gateway: listener.gateway)]
+            for keyPair in listener.keyPairs {
+                builder.serve(keyPair, for: listener.host, port: listener.port, scopes: scopes)
+            }
         }
         // The sort is stable, so that among equals the older route's earlier rule stays first.
         for entry in self.rules.sorted(by: { $1.rule.precedence.lexicographicallyPrecedes($0.rule.precedence) }) {
@@ -235,6 +361,7 @@ struct GatewayTranslation {
             "conditions": writer.conditions([accepted, programmed], replacing: old?["conditions"]),
             "listeners": .array(entries),
         ]
-        self.set(fields, of: parent.document)
+        let problems = listeners.compactMap { $0.refusal ?? $0.conflict ?? $0.badReference }
+        self.set(fields, of: parent.document, problems: problems)
     }
 }

@@ -53,7 +53,7 @@ struct RouteMatch {
         normalized: (String) -> String
     ) throws(FieldProblem) -> [(name: String, value: String)] {
         var pairs: [(name: String, value: String)] = []
-        for entry in field.elements {
+        for entry in try field.elements(atMost: RoutingRule.conditionsMax) {
             try Self.checkIsExact(entry)
             let name = normalized(try entry["name"].name())
             if !pairs.contains(where: { $0.name == name }) { pairs.append((name, try entry["value"].text())) }

@@ -19,12 +19,12 @@ struct RouteReader {
 
     private let route: GatewayDocument
     private let documents: GatewayDocuments
-    private let builder: TableBuilder
+    private let services: ServiceDirectory
     /// The first reference that could not be resolved.
     private(set) var badReference: FieldProblem?
 
-    init(_ route: GatewayDocument, in documents: GatewayDocuments, builder: TableBuilder) {
-        (self.route, self.documents, self.builder) = (route, documents, builder)
+    init(_ route: GatewayDocument, in documents: GatewayDocuments, services: ServiceDirectory) {
+        (self.route, self.documents, self.services) = (route, documents, services)
     }
 
     /// gRPC's clients take 503 for UNAVAILABLE.
@@ -71,7 +71,7 @@ struct RouteReader {
     private mutating func service(_ reference: DocumentField) -> ServiceBackend? {
         do throws(FieldProblem) {
             let key = try self.documents.resolve(reference, to: ("Service", "InvalidKind"), from: self.route)
-            var service = try self.builder.service(key, port: (reference["port"].number ?? -1, ""), at: reference.path)
+            var service = try self.services.backend(key, port: (reference["port"].number ?? -1, ""), at: reference.path)
             if self.route.kind == .tlsRoute { service.scheme = .tcp }
             if self.route.kind == .grpcRoute, service.scheme == .http { service.scheme = .h2c }
             return service
@@ -97,7 +97,7 @@ struct RouteReader {
     private static func retry(_ field: DocumentField) throws(FieldProblem) -> RoutingAction.Retry? {
         guard field.exists else { return nil }
         let possible = RoutingAction.Retry.possibleStatuses
-        let codes = field["codes"].elements
+        let codes = try field["codes"].elements(atMost: 64)
         if let other = codes.first(where: { !possible.contains($0.number ?? 0) }) {
             throw .unsupported(other.path, "must be one of \(possible.sorted())")
         }

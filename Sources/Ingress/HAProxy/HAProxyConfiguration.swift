@@ -9,7 +9,7 @@ struct HAProxyConfiguration: Sendable {
         var hasIPv6: Bool
     }
 
-    /// The empty directory to which the workers are confined.
+    /// The directory to which the workers are confined. It holds only the internal sockets.
     static let jail = "empty"
 
     /// Maps, certificates and scripts, by their names beside the configuration file.
@@ -17,18 +17,21 @@ struct HAProxyConfiguration: Sendable {
     private(set) var backends: [BackendSection] = []
     /// Identifies all but the servers; a running HAProxy tells it as its `description`.
     private(set) var digest = ""
+    /// The parts of the table that HAProxy cannot be told, each with its reason.
+    private(set) var omissions: [String] = []
     private let host: Host
+    private let ownedHosts: [RoutingTable.OwnedHost]
     private var frontends: [String] = []
     private var backendNames: [RoutingAction: String] = [:]
 
     init(_ table: RoutingTable, host: Host) {
-        self.host = host
+        (self.host, self.ownedHosts) = (host, table.ownedHosts ?? [])
         for port in table.ports { self.add(port, keyPairs: table.keyPairs) }
         if self.files["mirror.lua"] != nil {
             self.add(
                 "frontend mirror",
                 [
-                    "bind \(self.innerAddress("mirror"))",
+                    "bind \(self.innerListener("mirror"))",
                     "http-request set-var(txn.route) req.fhdr(\(MirrorScript.header))",
                     "http-request del-header \(MirrorScript.header)", "use_backend %[var(txn.route)]",
                 ]
@@ -54,8 +57,10 @@ struct HAProxyConfiguration: Sendable {
         return ([self.global, Self.defaults] + self.frontends + backends).joined(separator: "\n")
     }
 
+    private var directory: String { HAProxyText.literal(self.host.directory).replacing("%%", with: "%") }
+
     private var global: String {
-        let directory = HAProxyText.literal(self.host.directory).replacing("%%", with: "%")
+        let directory = self.directory
         let lines = [
             "description table\(self.digest)", "default-path config", "chroot \(directory)/\(Self.jail)",
             "user haproxy", "group haproxy",
@@ -89,20 +94,26 @@ struct HAProxyConfiguration: Sendable {
 
     private mutating func add(_ head: String, _ lines: [String]) { self.frontends.append(Self.section(head, lines)) }
 
-    /// An abstract socket, for a file cannot be reached from the jail.
-    private func innerAddress(_ name: String) -> String {
-        "abns@martlet-\(HashName.sha256(self.host.directory).prefix(8))-\(name)"
+    /// The `bind` arguments of an internal socket, which believes what it is told about the client and the backend.
+    ///
+    /// It is a file in the jail, below a directory that only root can enter. An abstract socket would be open to every
+    /// process in the node's network namespace.
+    private func innerListener(_ name: String) -> String {
+        "unix@\(self.directory)/\(Self.jail)/\(name) user haproxy mode 600"
     }
+
+    /// The address of an internal socket as the workers see it from inside the jail.
+    private static func innerAddress(_ name: String) -> String { "unix@/\(name)" }
 
     private mutating func add(_ port: RoutingTable.Port, keyPairs: [String: String]) {
         var addresses = ["0.0.0.0:\(port.number)"] + (self.host.hasIPv6 ? [":::\(port.number) v6only"] : [])
         let certificates = port.certificates.filter { keyPairs[$0.keyPair] != nil }
         if !port.passthrough.isEmpty {
-            self.addPassthrough(port, terminating: certificates.map(\.host), at: addresses)
-            addresses = [self.innerAddress("\(port.number)") + " accept-proxy"]
+            self.addPassthrough(port, terminating: certificates, at: addresses)
+            addresses = [self.innerListener("\(port.number)") + " accept-proxy"]
         }
         guard !port.isTLS || !certificates.isEmpty else { return }
-        let options = port.isTLS ? self.tlsOptions(certificates, port: port.number, keyPairs: keyPairs) : ""
+        let options = port.isTLS ? self.tlsOptions(certificates, port: port, keyPairs: keyPairs) : ""
         let request =
             ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"] + Self.pathNormalization + [
                 // Nobody before us is trusted to name the client.
@@ -143,11 +154,16 @@ struct HAProxyConfiguration: Sendable {
     /// Stands for the port's own TLS frontend among the rules for passthrough.
     private static let termination = RoutingAction(target: .status(0))
 
-    private mutating func addPassthrough(_ port: RoutingTable.Port, terminating: [HostPattern], at addresses: [String])
-    {
+    private mutating func addPassthrough(
+        _ port: RoutingTable.Port,
+        terminating: [RoutingTable.Certificate],
+        at addresses: [String]
+    ) {
         let matcher = RuleMatcher(directive: "tcp-request content", name: "tls-\(port.number)")
         self.backendNames[Self.termination] = "terminate-\(port.number)"
-        let own = terminating.map { RoutingRule(host: $0, choices: [.init(action: Self.termination)]) }
+        let own = terminating.map {
+            RoutingRule(host: $0.host, choices: [.init(action: Self.termination)], scopes: $0.scopes)
+        }
         let inspection = [
             "mode tcp", "timeout client 1h", "tcp-request inspect-delay 10s",
             "tcp-request content reject unless { req.ssl_hello_type 1 }",
@@ -156,43 +172,32 @@ struct HAProxyConfiguration: Sendable {
         self.add(
             "frontend \(matcher.name)",
             addresses.map { "bind \($0)" } + inspection + self.lines(of: matcher, for: port.passthrough + own)
+                // A wildcard certificate also serves the hosts of other scopes.
+                + (own.isEmpty ? [] : ["default_backend terminate-\(port.number)"])
         )
-        let server = "server inner \(self.innerAddress("\(port.number)")) send-proxy-v2"
+        let server = "server inner \(Self.innerAddress("\(port.number)")) send-proxy-v2"
         self.add("backend terminate-\(port.number)", ["mode tcp", server])
     }
 
     private mutating func lines(of matcher: RuleMatcher, for rules: [RoutingRule]) -> [String] {
         var matcher = matcher
-        matcher.add(rules) { self.backend(for: $0) }
+        matcher.add(rules, owned: self.ownedHosts) { self.backend(for: $0) }
         self.files.merge(matcher.maps) { old, _ in old }
         return matcher.lines + ["use_backend %[var(txn.route)]"]
     }
 
     private mutating func tlsOptions(
         _ certificates: [RoutingTable.Certificate],
-        port: Int,
+        port: RoutingTable.Port,
         keyPairs: [String: String]
     ) -> String {
-        var (named, unnamed, hosts) = ([String](), [String](), Set<String>())
-        func serve(_ file: String, for host: HostPattern) {
-            let domain = HAProxyText.name(host.domain)
-            let filter = host == .exact(host.domain) ? domain : "*." + domain
-            if hosts.insert(filter).inserted { named.append("\(file) \(filter)") }
+        for name in Set(certificates.map(\.keyPair)) { self.files[Self.file(ofKeyPair: name)] = keyPairs[name] }
+        let list = CertificateList(certificates, hosts: port.rules.map(\.host), keyPairs: keyPairs)
+        self.files["\(port.number).list"] = list.text
+        self.omissions += list.narrowed.map {
+            "too many hosts below \($0.text) have their own certificate, so that it serves only hosts that rules name"
         }
-        for certificate in certificates {
-            let file = Self.file(ofKeyPair: certificate.keyPair)
-            self.files[file] = keyPairs[certificate.keyPair]
-            if certificate.host == .any { unnamed.append(file) } else { serve(file, for: certificate.host) }
-        }
-        // One without a host serves the names in it that nobody has asked for. Left to HAProxy, it could win any.
-        for file in unnamed {
-            let names = (try? PeerCertificate(pem: self.files[file] ?? ""))?.dnsNames ?? []
-            for name in names where !name.isEmpty { serve(file, for: HostPattern(ingress: name.lowercased())) }
-        }
-        // The first line is the default.
-        let lines = unnamed.prefix(1).map { "\($0) !*" } + named
-        self.files["\(port).list"] = lines.map { $0 + "\n" }.joined()
-        return " ssl crt-list \(port).list alpn h2,http/1.1" + (unnamed.isEmpty ? " strict-sni" : "")
+        return " ssl crt-list \(port.number).list alpn h2,http/1.1" + (list.standard == nil ? " strict-sni" : "")
     }
 
     /// Equal actions share a backend, and so its connections.
@@ -205,7 +210,7 @@ struct HAProxyConfiguration: Sendable {
         self.backendNames[action] = name
         let section = BackendSection(name: name, action: action) { mirrored in
             self.files["mirror.lua"] = MirrorScript.text
-            return "\(self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
+            return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }
         self.backends.append(section)
         return name

@@ -7,6 +7,10 @@ struct HAProxyDriver {
     private static let reloadTime = Duration.seconds(60)
     private static let pollInterval = Duration.milliseconds(20)
 
+    /// HAProxy names one bad certificate for each check of its configuration. After so many of one namespace, the rest
+    /// of that namespace's new certificates wait for the next pass, so that they do not hold up everybody's changes.
+    private static let refusalsPerPassMax = 4
+
     private let process: HAProxyProcess
     private let clock: any WallClock
     private var rendered: (table: RoutingTable, configuration: HAProxyConfiguration)?
@@ -14,15 +18,27 @@ struct HAProxyDriver {
     private var heldPorts: Set<Int> = []
     /// Key pairs that OpenSSL refuses though the controller could read them.
     private var refusedPEMs: Set<String> = []
+    /// Key pairs that HAProxy has taken.
+    private var acceptedPEMs: Set<String> = []
     /// The parts of the table that this node leaves out, each with its reason.
     private(set) var omissions: [String] = []
 
     init(process: HAProxyProcess, clock: any WallClock) { (self.process, self.clock) = (process, clock) }
 
     /// Changes servers by the run-time API, and reloads only for anything else.
-    mutating func apply(_ table: RoutingTable, endpoints: (ServiceBackend) -> [ServerAddress]) async throws {
+    /// - Parameter localAddresses: the node's own. At a port of the table HAProxy would connect to itself without end.
+    mutating func apply(
+        _ table: RoutingTable,
+        localAddresses: Set<IPAddress> = [],
+        endpoints: @escaping @Sendable (ServiceBackend) -> [EndpointGroup]
+    ) async throws {
+        let ports = Set(table.ports.map(\.number))
         do {
-            try await self.converge(on: table, endpoints: endpoints)
+            try await self.converge(on: table) { configuration in
+                ServerPlan(for: configuration.backends.compactMap(\.service), endpoints: endpoints) {
+                    !ports.contains($0.port) || !localAddresses.contains($0.address)
+                }
+            }
         } catch {
             // On a full disk the last configuration is better than none.
             if !table.ports.isEmpty, !Task.isCancelled, !self.process.isRunning { try? await self.process.start() }
@@ -30,32 +46,41 @@ struct HAProxyDriver {
         }
     }
 
-    private mutating func converge(on table: RoutingTable, endpoints: (ServiceBackend) -> [ServerAddress]) async throws
-    {
+    private mutating func converge(
+        on table: RoutingTable,
+        planning plan: @escaping @Sendable (HAProxyConfiguration) -> ServerPlan
+    ) async throws {
         let running = try await self.runningDigest()
         if running == nil { self.heldPorts = [] }
-        var configuration = self.render(table)
-        if running == configuration.digest, try await self.updateServers(of: configuration, endpoints: endpoints) {
-            return
-        }
-        while configuration.listens,
-            let complaint = try await self.process.install(
-                configuration.text(endpoints: endpoints),
-                files: configuration.files
-            )
-        {
+        var table = table
+        var configuration = try await self.render(table)
+        let servers = try await offloaded { [configuration] in plan(configuration) }
+        defer { self.omissions += servers.omissions }
+        if running == configuration.digest, try await self.updateServers(of: configuration, to: servers) { return }
+        var refusals: [Substring: Int] = [:]
+        while configuration.listens {
+            let text = try await offloaded { [configuration] in configuration.text { servers[$0] } }
+            guard let complaint = try await self.process.install(text, files: configuration.files) else { break }
             let named = table.keyPairs.filter { complaint.contains(HAProxyConfiguration.file(ofKeyPair: $0.key)) }
             guard !self.refusedPEMs.isSuperset(of: named.values) else {
                 throw IngressError("haproxy refuses its configuration: \(complaint)")
             }
             self.refusedPEMs.formUnion(named.values)
-            configuration = self.render(table)
+            for name in named.keys { refusals[Self.namespace(ofKeyPair: name), default: 0] += 1 }
+            table.keyPairs = table.keyPairs.filter { name, pem in
+                refusals[Self.namespace(ofKeyPair: name), default: 0] < Self.refusalsPerPassMax
+                    || self.acceptedPEMs.contains(pem) || self.refusedPEMs.contains(pem)
+            }
+            configuration = try await self.render(table)
         }
+        self.acceptedPEMs = Set(self.rendered?.table.keyPairs.map(\.value) ?? [])
         self.heldPorts = []
         guard configuration.listens else { return try await self.process.stop() }
         if running == nil { try await self.process.start() } else { try await self.process.reload() }
         try await self.wait { $0 == configuration.digest }
     }
+
+    private static func namespace(ofKeyPair name: String) -> Substring { name.split(separator: "/").first ?? "" }
 
     /// Nil if none runs. One that does not answer is ended.
     private func runningDigest() async throws -> String? {
@@ -82,24 +107,28 @@ struct HAProxyDriver {
     }
 
     /// False if that takes a reload.
-    private mutating func updateServers(
-        of configuration: HAProxyConfiguration,
-        endpoints: (ServiceBackend) -> [ServerAddress]
-    ) async throws -> Bool {
+    private mutating func updateServers(of configuration: HAProxyConfiguration, to plan: ServerPlan) async throws
+        -> Bool
+    {
         self.heldPorts = Set(self.rendered?.table.ports.map(\.number) ?? [])
-        let slots = ServerSlots(state: try await self.process.run(commands: ["show servers state"]))
-        var commands: [String] = []
-        for backend in configuration.backends {
-            guard let service = backend.service else { continue }
-            guard let more = slots.commands(for: backend.name, endpoints: endpoints(service)) else { return false }
-            commands += more
+        let state = try await self.process.run(commands: ["show servers state"])
+        let commands = try await offloaded { () -> [String]? in
+            let slots = ServerSlots(state: state)
+            var commands: [String] = []
+            for backend in configuration.backends {
+                guard let service = backend.service else { continue }
+                guard let more = slots.commands(for: backend.name, endpoints: plan[service]) else { return nil }
+                commands += more
+            }
+            return commands
         }
+        guard let commands else { return false }
         try await self.process.run(commands: commands)
         return true
     }
 
     /// Renders the table without what would make HAProxy refuse all of it.
-    private mutating func render(_ whole: RoutingTable) -> HAProxyConfiguration {
+    private mutating func render(_ whole: RoutingTable) async throws -> HAProxyConfiguration {
         var table = whole
         self.refusedPEMs.formIntersection(whole.keyPairs.values)
         let refused = whole.keyPairs.filter { self.refusedPEMs.contains($0.value) }.keys.sorted()
@@ -111,12 +140,13 @@ struct HAProxyDriver {
             table.ports.removeAll { $0.number == port }
             self.omissions.append("\(problem)")
         }
-        if let rendered = self.rendered, rendered.table == table { return rendered.configuration }
-        let configuration = HAProxyConfiguration(
-            table,
-            host: .init(directory: self.process.directory, hasIPv6: hasIPv6)
-        )
+        let host = HAProxyConfiguration.Host(directory: self.process.directory, hasIPv6: hasIPv6)
+        let configuration = try await offloaded { [table, rendered = self.rendered] in
+            guard let rendered, rendered.table == table else { return HAProxyConfiguration(table, host: host) }
+            return rendered.configuration
+        }
         self.rendered = (table, configuration)
+        self.omissions += configuration.omissions
         return configuration
     }
 

@@ -1,7 +1,5 @@
 internal import Core
 internal import Linux
-internal import NIOCore
-internal import NIOPosix
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
@@ -34,7 +32,7 @@ package struct HAProxyProcess: Sendable {
 
     /// Ends all its processes at once.
     package func kill() async throws {
-        try await Self.offloaded {
+        try await offloaded {
             // A master that is reloading may fork once more.
             for _ in 0..<3 {
                 let processes = self.processes.compactMap { try? ProcessHandle(pid: $0) }
@@ -63,9 +61,9 @@ package struct HAProxyProcess: Sendable {
     /// Writes a configuration for the next start or reload, unless HAProxy refuses it.
     /// - Returns: its complaint.
     func install(_ text: String, files: [String: String]) async throws -> String? {
-        try await Self.offloaded {
+        try await offloaded {
             try Files.makeRestricted(self.directory)
-            try Files.makeDirectories("\(self.directory)/\(HAProxyConfiguration.jail)")
+            try Files.makeRestricted("\(self.directory)/\(HAProxyConfiguration.jail)", mode: 0o755)
             for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
                 try Files.replace("\(self.directory)/\(name)", with: Array(content.utf8), durable: false)
             }
@@ -84,7 +82,7 @@ package struct HAProxyProcess: Sendable {
         let arguments = [
             "-W", "-D", "-f", self.configurationPath, "-p", self.pidPath, "-S", "\(self.socketPath),mode,600",
         ]
-        try await Self.offloaded {
+        try await offloaded {
             guard let complaint = try self.run(arguments, in: self.makeGroups()) else { return }
             throw IngressError("start haproxy: \(complaint)")
         }
@@ -105,7 +103,7 @@ package struct HAProxyProcess: Sendable {
     }
 
     private func ask(_ line: String) async throws -> String {
-        try await Self.offloaded {
+        try await offloaded {
             let socket = try UnixSocket.connect(to: self.socketPath)
             try socket.writeAll(Array((line + "\n").utf8))
             var (answer, chunk) = ([UInt8](), [UInt8](repeating: 0, count: 16 << 10))
@@ -148,11 +146,5 @@ package struct HAProxyProcess: Sendable {
         return lines.filter { !$0.hasPrefix("[NOTICE]") && !$0.hasPrefix("[WARNING]") }.prefix(20).joined(
             separator: "; "
         )
-    }
-
-    private static func offloaded<Result: Sendable>(_ body: @escaping @Sendable () throws -> Result) async throws
-        -> Result
-    {
-        try await NIOThreadPool.singleton.runIfActive(body)
     }
 }

@@ -3,6 +3,9 @@
 /// Hosts are tried by levels, the most specific first. In each, the variables `txn.host` and `txn.path` find the exact
 /// path or else the longest prefix, and so a value for `txn.route`. That is a backend, or, where conditions or weights
 /// decide, a mark for the lines that follow; if none of them matches, the mark of the next shorter prefix is taken.
+///
+/// Once a level has found that the host has an owner, `txn.scope` holds the owner's `RoutingScope`. The keys of the
+/// wider levels include that variable, so that from then on only the rules of that scope can match.
 struct RuleMatcher {
     /// A kind of host pattern; the less is tried first.
     private enum Level: Hashable, Comparable {
@@ -23,7 +26,7 @@ struct RuleMatcher {
         }
     }
 
-    /// An entry of a map: a host's domain, a path, and a slash.
+    /// An entry of a map: a host's domain, above the exact level `@` and a scope, then a path and a slash.
     private struct Point: Hashable {
         var key: String
         var isExact: Bool
@@ -40,14 +43,25 @@ struct RuleMatcher {
     init(directive: String, name: String) { (self.directive, self.name) = (directive, name) }
 
     /// - Parameter backend: the name of the backend for an action.
-    mutating func add(_ rules: [RoutingRule], backend: (RoutingAction) -> String) {
-        let levels = Dictionary(grouping: rules) { Level($0.host) }.sorted { $0.key < $1.key }
-        for (number, (level, rules)) in levels.enumerated() {
-            let points = Dictionary(grouping: rules.filter { $0.choices.contains { $0.weight > 0 } }, by: Self.point)
-            // A point comes before those that it falls back to.
-            let order = points.keys.sorted { left, right in
-                left.isExact == right.isExact ? left.key > right.key : left.isExact
+    mutating func add(_ rules: [RoutingRule], owned: [RoutingTable.OwnedHost], backend: (RoutingAction) -> String) {
+        let served = rules.filter { $0.choices.contains { $0.weight > 0 } }
+        let (rulesByLevel, ownedByLevel) = (
+            Dictionary(grouping: served) { Level($0.host) }, Dictionary(grouping: owned) { Level($0.host) }
+        )
+        guard let widest = rulesByLevel.keys.max() else { return }
+        let levels = Set(rulesByLevel.keys).union(ownedByLevel.keys).filter { $0 <= widest }.sorted()
+        // The scopes that the levels so far can have set.
+        var scopes: Set<RoutingScope> = []
+        for (number, level) in levels.enumerated() {
+            var points: [Point: [RoutingRule]] = [:]
+            for rule in rulesByLevel[level] ?? [] {
+                let own = (rule.scopes ?? []).filter(scopes.contains).map { HAProxyText.name($0.rawValue) }
+                for scope in [""] + own {
+                    points[Self.point(rule, scope: level == .exact ? "" : "@" + scope), default: []].append(rule)
+                }
             }
+            // A point comes before those that it falls back to.
+            let order = points.keys.sorted { $0.key == $1.key ? $0.isExact && !$1.isExact : $0.key > $1.key }
             var routes: [Point: String] = [:]
             for (index, point) in order.enumerated() {
                 guard let first = points[point]?.first else { continue }
@@ -59,38 +73,51 @@ struct RuleMatcher {
                 guard !entries.isEmpty else { continue }
                 let file = "\(self.name)-\(number)-\(isExact ? "exact" : "prefix").map"
                 self.maps[file] = entries.joined()
-                self.lookUp(level, by: "\(isExact ? "map_str" : "map_beg")(\(file))")
+                let key = (level == .exact ? "" : "concat(@,txn.scope),") + "concat(,txn.path,/)"
+                self.set("txn.route", at: level, by: "\(key),\(isExact ? "map_str" : "map_beg")(\(file))")
             }
+            let fallbacks = Self.fallbacks(in: order)
             for point in order {
                 guard let mark = routes[point], mark.hasPrefix("?") else { continue }
-                let next = Self.fallback(of: point, in: routes)
+                let next = fallbacks[point].flatMap { routes[$0] }
                 self.decide(points[point] ?? [], at: (mark, next), backend: backend)
             }
+            guard level != widest, let owned = ownedByLevel[level] else { continue }
+            let file = "\(self.name)-\(number)-owners.map"
+            let entries = owned.map { "\(HAProxyText.name($0.host.domain)) \(HAProxyText.name($0.scope.rawValue))\n" }
+            self.maps[file] = entries.sorted().joined()
+            self.set("txn.scope,ifnotset", at: level, by: "map_str(\(file))")
+            scopes.formUnion(owned.map(\.scope))
         }
     }
 
-    private static func point(_ rule: RoutingRule) -> Point {
+    private static func point(_ rule: RoutingRule, scope: String) -> Point {
         let host = rule.host == .any ? "" : HAProxyText.name(rule.host.domain)
-        return Point(key: host + HAProxyText.path(rule.path.text) + "/", isExact: rule.path == .exact(rule.path.text))
+        let key = host + scope + HAProxyText.path(rule.path.text) + "/"
+        return Point(key: key, isExact: rule.path == .exact(rule.path.text))
     }
 
-    private static func fallback(of point: Point, in routes: [Point: String]) -> String? {
-        var key = point.isExact ? point.key[...] : point.key.dropLast()
-        while let slash = key.lastIndex(of: "/") {
-            if let route = routes[Point(key: String(key[...slash]), isExact: false)] { return route }
-            key = key[..<slash]
+    /// For each point, the longest prefix that covers it.
+    /// - Parameter order: the points by descending keys, so that in reverse a prefix comes right before what it covers.
+    private static func fallbacks(in order: [Point]) -> [Point: Point] {
+        var (fallbacks, prefixes): ([Point: Point], [Point]) = ([:], [])
+        for point in order.reversed() {
+            while let last = prefixes.last, !point.key.utf8.starts(with: last.key.utf8) { prefixes.removeLast() }
+            fallbacks[point] = prefixes.last
+            if !point.isExact { prefixes.append(point) }
         }
-        return nil
+        return fallbacks
     }
 
-    private mutating func lookUp(_ level: Level, by map: String) {
+    /// Sets a variable to what converters make of the part of the host that a level looks at.
+    private mutating func set(_ variable: String, at level: Level, by converters: String) {
         var (host, condition) = (level == .any ? "str()" : "var(txn.host)", "!routed")
         if case .wildcard(let last, let depth) = level {
             condition += " { \(host),field(\(last - 1),.) -m len 1: }"
             if depth == .one { condition += " !{ \(host),field(\(last - 2),.) -m len 1: }" }
             host += ",field(-1,.,\(-last))"
         }
-        self.lines.append("\(self.directive) set-var(txn.route) \(host),concat(,txn.path,/),\(map) if \(condition)")
+        self.lines.append("\(self.directive) set-var(\(variable)) \(host),\(converters) if \(condition)")
     }
 
     private mutating func decide(
@@ -119,7 +146,7 @@ struct RuleMatcher {
     private mutating func acl(_ condition: RoutingRule.Condition) -> String {
         let test =
             switch condition {
-            case .method(let method): "method \(HAProxyText.name(method))"
+            case .method(let method): "method -- \(HAProxyText.name(method))"
             case .header(let name, let value): "req.fhdr(\(HAProxyText.name(name))) \(HAProxyText.equals(value))"
             case .cookie(let name, let value): "req.cook(\(HAProxyText.name(name))) \(HAProxyText.equals(value))"
             case .query(let name, let value):

@@ -1,38 +1,9 @@
 internal import Core
-internal import KubernetesAPI
-internal import Wire
 
 /// An endpoint's address and port.
 struct ServerAddress: Hashable, Sendable {
     var address: IPAddress
     var port: Int
-
-    /// The endpoints of a port of a Service: the ready ones, or else those that still serve while they terminate.
-    ///
-    /// The API takes any port, and any text as an FQDN. HAProxy would refuse its whole configuration for the one, and
-    /// open the node's loopback for the other.
-    static func endpoints(of port: String, in slices: [DiscoveryV1.EndpointSlice]) -> [ServerAddress] {
-        var (ready, serving) = (Set<ServerAddress>(), Set<ServerAddress>())
-        for slice in slices {
-            let match = slice.ports.first { $0.name ?? "" == port && $0.protocol ?? "TCP" == "TCP" }
-            guard let number = match?.port, (1...65_535).contains(number) else { continue }
-            for endpoint in slice.endpoints {
-                guard let address = endpoint.addresses.first.flatMap({ IPAddress($0) }), address.isGlobalUnicast else {
-                    continue
-                }
-                let server = ServerAddress(address: address, port: Int(number))
-                if endpoint.conditions.ready != false { ready.insert(server) }
-                if endpoint.conditions.serving == true { serving.insert(server) }
-            }
-        }
-        let all = ready.isEmpty ? serving : ready
-        // A pod with two addresses is one server.
-        let isIPv4 = all.contains { $0.address.isIPv4 }
-        return all.filter { $0.address.isIPv4 == isIPv4 }.sorted { left, right in
-            left.address == right.address
-                ? left.port < right.port : left.address.bytes.lexicographicallyPrecedes(right.address.bytes)
-        }
-    }
 }
 
 /// The servers of a running HAProxy. Each backend has more than its Service has endpoints, so that the run-time API can

@@ -1,3 +1,5 @@
+internal import KubernetesAPI
+
 /// The host of a rule, a listener or a certificate.
 enum HostPattern: Hashable, Codable, Sendable {
     case any
@@ -23,6 +25,27 @@ enum HostPattern: Hashable, Codable, Sendable {
         case .any: ""
         case .exact(let name), .child(let name), .descendant(let name): name
         }
+    }
+
+    /// The host as an object has it.
+    var text: String { self == .any || self == .exact(self.domain) ? self.domain : "*." + self.domain }
+
+    /// False unless the domain is a DNS name in lower case. Any other could be a second spelling of somebody's host.
+    var isValid: Bool { self == .any || NameRules.dnsSubdomain(self.domain).isEmpty }
+
+    /// The wildcards that cover all its names, the narrowest first.
+    var wildcards: [HostPattern] {
+        let bytes = self.domain.utf8
+        let parents = bytes.indices.filter { bytes[$0] == UInt8(ascii: ".") }.map { dot in
+            String(decoding: bytes[dot...].dropFirst(), as: UTF8.self)
+        }
+        let nearest: [HostPattern] =
+            switch self {
+            case .exact: parents.prefix(1).map { .child(of: $0) }
+            case .child(let domain): [.descendant(of: domain)]
+            case .descendant, .any: []
+            }
+        return nearest + parents.map { .descendant(of: $0) }
     }
 
     /// The narrower of two hostnames of the Gateway API; nil if no name matches both.

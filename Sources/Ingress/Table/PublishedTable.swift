@@ -37,6 +37,11 @@ package enum PublishedTable {
     /// The bytes that a part of a table takes when it is published.
     static func size(of part: some Encodable) -> Int { (try? JSONEncoder().encode(part).count) ?? 0 }
 
+    /// The same for a text, without its quotes and without encoding it.
+    static func size(ofText text: String) -> Int {
+        text.utf8.reduce(0) { $0 + ($1 < 0x20 ? 6 : "\"\\".utf8.contains($1) ? 2 : 1) }
+    }
+
     /// Puts a table together.
     /// - Parameter part: reads a further Secret by its name.
     static func read(
@@ -46,10 +51,12 @@ package enum PublishedTable {
         guard var bytes = head.data["table"] else { return RoutingTable() }
         let count = Int(String(decoding: head.data["parts"] ?? [], as: UTF8.self)) ?? 1
         for name in Self.names.prefix(max(count, 1)).dropFirst() { bytes += try await part(name).data["table"] ?? [] }
-        guard Self.digest(bytes) == head.data["digest"] else {
-            throw IngressError("read the routing table: its parts do not have its digest")
+        return try await offloaded { [bytes] in
+            guard Self.digest(bytes) == head.data["digest"] else {
+                throw IngressError("read the routing table: its parts do not have its digest")
+            }
+            return try JSONDecoder().decode(RoutingTable.self, from: Data(bytes))
         }
-        return try JSONDecoder().decode(RoutingTable.self, from: Data(bytes))
     }
 
     private static func digest(_ bytes: [UInt8]) -> [UInt8] {

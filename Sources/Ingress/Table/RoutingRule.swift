@@ -37,6 +37,8 @@ struct RoutingRule: Hashable, Codable, Sendable {
     var path = Path.prefix("")
     var conditions: [Condition] = []
     var choices: [Choice]
+    /// The scopes whose narrower hosts it may serve: its namespace's, and for a route its Gateway's.
+    var scopes: [RoutingScope]?
 }
 
 extension String {

@@ -1,6 +1,6 @@
 /// The routing model: all that Ingresses and Gateways ask of a node's proxy, without the endpoints of Services.
 package struct RoutingTable: Hashable, Codable, Sendable {
-    /// A TCP port at which every node listens.
+    /// A TCP port at which the nodes listen.
     struct Port: Hashable, Codable, Sendable {
         var number: Int
         var isTLS: Bool
@@ -17,12 +17,23 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var host: HostPattern
         /// A key of `keyPairs`.
         var keyPair: String
+        /// As for a rule.
+        var scopes: [RoutingScope]?
+    }
+
+    /// A host that belongs to a namespace.
+    struct OwnedHost: Hashable, Codable, Sendable {
+        var host: HostPattern
+        /// The scope whose rules for wider hosts may serve it.
+        var scope: RoutingScope
     }
 
     /// In the order of their numbers.
     var ports: [Port] = []
     /// Certificate chains with their private keys (PEM), by the `namespace/name` of their Secrets.
     var keyPairs: [String: String] = [:]
+    /// Nil if there are none, as in a table that an earlier release has published.
+    var ownedHosts: [OwnedHost]?
 
     /// Adds to a port, which is opened if need be.
     mutating func edit(port number: Int, isTLS: Bool, _ change: (inout Port) -> Void) {

@@ -61,6 +61,7 @@ struct IngressAnnotations {
                 case "canary-by-header-value": try TableBuilder.check(value: value, at: field)
                 case "canary-by-header":
                     try TableBuilder.check(name: value, at: field)
+                    try TableBuilder.check(value: headerValue ?? "", at: field)
                     let values = headerValue.map { [($0, true)] } ?? [("always", true), ("never", false)]
                     canary.overrides.insert(contentsOf: values.map { (.header(name: value, value: $0), $1) }, at: 0)
                 case "canary-by-cookie":

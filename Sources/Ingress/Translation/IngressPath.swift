@@ -11,9 +11,11 @@ enum IngressPath {
 
     /// The longest prefix below which all lies that an expression can match.
     static func enclosing(_ expression: String) -> RoutingRule.Path {
-        var literal = expression.prefix { !Self.metacharacters.contains($0) }
-        while literal.last.map({ $0 != "/" }) == true { literal.removeLast() }
-        return .init(prefix: String(literal))
+        let literal = expression.utf8.prefix(TableBuilder.pathBytesMax).prefix {
+            !Self.metacharacters.utf8.contains($0)
+        }
+        let end = literal.lastIndex(of: UInt8(ascii: "/")) ?? literal.startIndex
+        return .init(prefix: String(decoding: literal[..<end], as: UTF8.self))
     }
 
     static func read(

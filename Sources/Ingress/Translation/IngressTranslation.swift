@@ -21,15 +21,25 @@ struct IngressTranslation {
     /// One Ingress while it is read.
     private struct Source {
         var key: ObjectKey
+        var ingress: NetworkingV1.Ingress
         var annotations: IngressAnnotations
+        var size = (rules: 0, bytes: 0)
         /// The hosts for which it has a certificate that can be served.
         var secured: Set<HostPattern> = []
+
+        var scopes: [RoutingScope] { [RoutingScope(namespace: self.key.namespace)] }
     }
+
+    /// The most that a rule takes without its host, path, namespace and filters.
+    private static let ruleBytes = 500
 
     /// The Ingresses that are ours, each with its problems.
     private(set) var problems: [ObjectKey: [FieldProblem]] = [:]
+    private var sources: [Source]
     private var entries: [Claim: Entry] = [:]
     private var order: [Claim] = []
+    /// Rules without a host whose path another namespace has. They still serve the hosts of their own namespace.
+    private var shadowed: [Entry] = []
     /// Default backends, which come after all rules of their hosts.
     private var fallbacks: [Entry] = []
     /// The default backend of an Ingress without rules, which is meant for all hosts and comes before the others.
@@ -37,21 +47,57 @@ struct IngressTranslation {
     private var certificates: [HostPattern: (owner: ObjectKey, pem: String)] = [:]
     private var passedThrough: [HostPattern: ObjectKey] = [:]
 
-    init(into builder: inout TableBuilder) {
-        let all = Self.ours(in: builder.world).map { ($0, IngressAnnotations($0.metadata.annotations)) }
+    init(_ world: World) {
+        let all = Self.ours(in: world).compactMap { ingress -> Source? in
+            let work = GuardedWork(translating: ingress)
+            guard !work.isSkipped else { return nil }
+            let annotations = work.run { IngressAnnotations(ingress.metadata.annotations) }
+            return Source(key: ObjectKey(ingress.metadata), ingress: ingress, annotations: annotations)
+        }
         // A canary needs the Ingress beside which it stands.
-        for (ingress, annotations) in all.filter({ $1.canary == nil }) + all.filter({ $1.canary != nil }) {
-            var source = Source(key: ObjectKey(ingress.metadata), annotations: annotations)
-            self.problems[source.key] = annotations.problems
-            self.attempt(for: source.key) { own throws(FieldProblem) in
-                let size = Self.size(of: ingress.spec, annotations: annotations)
-                try builder.reserve(rules: size.rules, bytes: size.bytes)
-                if annotations.canary == nil { own.addCertificates(of: ingress.spec, source: &source, to: &builder) }
-                own.addRules(of: ingress.spec, source: source, to: &builder)
+        self.sources = all.filter { $0.annotations.canary == nil } + all.filter { $0.annotations.canary != nil }
+        var filterBytesMax: [String: Int] = [:]
+        for (index, source) in self.sources.enumerated() {
+            let (annotations, namespace) = (source.annotations, source.key.namespace)
+            let filters = annotations.sources + annotations.hostHeader + [.replacePath(annotations.rewriteTarget ?? "")]
+            let filterBytes = PublishedTable.size(of: filters)
+            filterBytesMax[namespace] = max(filterBytesMax[namespace] ?? 0, filterBytes)
+            // A canary takes its filters from another Ingress of its namespace.
+            let taken = annotations.canary == nil ? nil : filterBytesMax[namespace]
+            self.sources[index].size = Self.size(of: source, filterBytes: taken ?? filterBytes)
+        }
+    }
+
+    /// Adds the hosts, the Secrets and the room that the Ingresses need.
+    func ask(_ demand: inout TableDemand) {
+        for source in self.sources {
+            let (spec, metadata, namespace) = (source.ingress.spec, source.ingress.metadata, source.key.namespace)
+            let sharing = HostRequest.Sharing(metadata)
+            demand.hosts += (spec.rules.map(\.host) + spec.tls.flatMap(\.hosts)).map { name in
+                let claim = HostClaim(host: HostPattern(ingress: name), namespace: namespace)
+                return HostRequest(claim: claim, sharing: sharing, since: metadata.creationTimestamp.seconds)
+            }
+            demand.add(source.size, for: namespace)
+            let secrets = spec.tls.map { ObjectKey(namespace: namespace, name: $0.secretName) }
+            demand.keyPairs[namespace, default: []].formUnion(secrets)
+        }
+    }
+
+    mutating func add(to builder: inout TableBuilder) {
+        for var source in self.sources {
+            let (spec, sharing) = (source.ingress.spec, HostRequest.Sharing(source.ingress.metadata))
+            self.problems[source.key] = source.annotations.problems + [sharing.problem].compactMap(\.self)
+            GuardedWork(translating: source.ingress).run {
+                self.attempt(for: source.key) { own throws(FieldProblem) in
+                    try builder.reserve(source.size, for: source.key.namespace)
+                    if source.annotations.canary == nil { own.addCertificates(of: spec, source: &source, to: &builder) }
+                    own.addRules(of: spec, source: source, to: &builder)
+                }
             }
         }
-        guard !all.isEmpty else { return }
-        let entries = (self.order.map { self.entries[$0] } + [self.standard]).compactMap(\.self) + self.fallbacks
+        guard !self.sources.isEmpty else { return }
+        let defaults = [self.standard].compactMap(\.self) + self.fallbacks
+        let entries = self.order.compactMap { self.entries[$0] } + self.shadowed + defaults
         let ports = builder.ports
         defer { for port in [ports.http, ports.https] { self.yield(port, in: &builder) } }
         builder.table.edit(port: ports.http, isTLS: false) { port in
@@ -63,25 +109,32 @@ struct IngressTranslation {
 
     /// Leaves a port to the LoadBalancer that has it, such as that of another ingress controller.
     private mutating func yield(_ port: Int, in builder: inout TableBuilder) {
-        guard let problem = builder.conflict(onPort: port, at: "spec"),
+        guard let problem = builder.services.conflict(onPort: port, at: "spec"),
             builder.table.ports.contains(where: { $0.number == port })
         else { return }
         builder.table.ports.removeAll { $0.number == port }
         for key in self.problems.keys { self.problems[key]?.append(problem) }
     }
 
-    /// An estimate from above of an Ingress's share of the table. Each rule repeats its filters, on two ports.
-    private static func size(of spec: NetworkingV1.IngressSpec, annotations: IngressAnnotations) -> (
-        rules: Int, bytes: Int
-    ) {
-        let hosts = spec.rules.count
+    /// An upper bound on an Ingress's part of the table. Each rule repeats its filters, and stands on two ports.
+    private static func size(of source: Source, filterBytes: Int) -> (rules: Int, bytes: Int) {
+        let spec = source.ingress.spec
+        let hosts = spec.rules.map(\.host)
         let paths = spec.rules.flatMap { rule in
-            (rule.ingressRuleValue.http?.paths ?? []).map { [rule.host, $0.path, $0.path] }
+            let host = rule.host.utf8.count
+            // A rewrite repeats the path.
+            return (rule.ingressRuleValue.http?.paths ?? []).map { host + 2 * PublishedTable.size(ofText: $0.path) }
         }
-        let rules = 1 + hosts + paths.count + spec.tls.reduce(0) { $0 + ($1.hosts.isEmpty ? hosts : $1.hosts.count) }
-        let filters = annotations.sources + annotations.hostHeader + [.replacePath(annotations.rewriteTarget ?? "")]
-        let frameBytes = 250
-        return (rules, 2 * (rules * (frameBytes + PublishedTable.size(of: filters)) + PublishedTable.size(of: paths)))
+        let tls = spec.tls
+        let certificates = tls.reduce(0) { $0 + max($1.hosts.isEmpty ? hosts.count : $1.hosts.count, 1) }
+        let rules = 1 + hosts.count + paths.count + certificates
+        guard rules <= TableBuilder.rulesPerObjectMax else { return (rules, 0) }
+        let names = hosts + tls.flatMap { entry in (entry.hosts.isEmpty ? hosts : entry.hosts) }
+        let overrides = source.annotations.canary?.overrides.map(\.condition)
+        let copies = 2 * (overrides.map { $0.count + 2 } ?? 1) + (source.annotations.isPassthrough ? 1 : 0)
+        let frame = Self.ruleBytes + 2 * source.key.namespace.utf8.count + filterBytes
+        let texts = paths.reduce(0, +) + names.reduce(0) { $0 + $1.utf8.count }
+        return (rules, copies * (rules * frame + texts) + 2 * paths.count * PublishedTable.size(of: overrides ?? []))
     }
 
     private static func ours(in world: World) -> [NetworkingV1.Ingress] {
@@ -98,12 +151,24 @@ struct IngressTranslation {
     private static func redirection(of entry: Entry, to port: Int) -> [RoutingRule] {
         let target = RoutingAction.Target.redirect(isTLS: true, host: nil, port: port == 443 ? nil : port, status: 308)
         return entry.rules.suffix(1).map {
-            RoutingRule(host: $0.host, path: $0.path, choices: [.init(action: .init(target: target))])
+            RoutingRule(
+                host: $0.host,
+                path: $0.path,
+                choices: [.init(action: .init(target: target))],
+                scopes: $0.scopes
+            )
         }
     }
 
     private mutating func attempt(for key: ObjectKey, _ body: (inout Self) throws(FieldProblem) -> Void) {
         do { try body(&self) } catch { self.problems[key, default: []].append(error) }
+    }
+
+    /// False, with a problem for the Ingress, if its namespace may not use a host.
+    private mutating func mayUse(_ host: HostPattern, source: Source, owners: HostOwners, at field: String) -> Bool {
+        let problem = owners.problem(with: HostClaim(host: host, namespace: source.key.namespace), at: field)
+        if let problem { self.problems[source.key, default: []].append(problem) }
+        return problem == nil
     }
 
     private mutating func addCertificates(
@@ -119,26 +184,36 @@ struct IngressTranslation {
                 guard !tls.secretName.isEmpty else {
                     throw FieldProblem("InvalidCertificateRef", at: "\(field).secretName", "is needed")
                 }
-                let pem = try builder.keyPair(secret, at: "\(field).secretName")
+                let pem = try builder.keyPair(secret, for: key.namespace, at: "\(field).secretName")
                 for name in names.isEmpty ? [""] : names {
                     let host = HostPattern(ingress: name)
+                    guard own.mayUse(host, source: source, owners: builder.owners, at: "\(field).hosts") else {
+                        continue
+                    }
                     source.secured.insert(host)
                     guard let other = own.certificates[host] else {
                         own.certificates[host] = (key, pem)
-                        builder.serve((secret, pem), for: host, port: builder.ports.https)
+                        builder.serve((secret, pem), for: host, port: builder.ports.https, scopes: source.scopes)
                         continue
                     }
                     guard other.pem != pem else { continue }
                     let text = "\"\(name)\" has the certificate of the Ingress \(other.owner)"
-                    own.problems[key, default: []].append(FieldProblem("HostConflict", at: "\(field).hosts", text))
+                    own.problems[key, default: []].append(
+                        FieldProblem(FieldProblem.hostConflict, at: "\(field).hosts", text)
+                    )
                 }
             }
         }
     }
 
     private mutating func addRules(of spec: NetworkingV1.IngressSpec, source: Source, to builder: inout TableBuilder) {
+        var hosts: [HostPattern] = []
         for (index, rule) in spec.rules.enumerated() {
             let host = HostPattern(ingress: rule.host)
+            guard self.mayUse(host, source: source, owners: builder.owners, at: "spec.rules[\(index)].host") else {
+                continue
+            }
+            hosts.append(host)
             for (number, path) in (rule.ingressRuleValue.http?.paths ?? []).enumerated() {
                 let field = "spec.rules[\(index)].http.paths[\(number)]"
                 self.attempt(for: source.key) { own throws(FieldProblem) in
@@ -156,14 +231,17 @@ struct IngressTranslation {
         guard let backend = spec.defaultBackend, source.annotations.canary == nil else { return }
         let action = self.action(backend, source: source, builder: builder, at: "spec.defaultBackend")
         if spec.rules.isEmpty {
+            let entry = Self.entry(RoutingRule(choices: [.init(action: action)]), source: source)
             if let other = self.standard {
+                // It still serves the hosts of its own namespace.
+                self.fallbacks.append(entry)
                 let text = "the Ingress \(other.owner) has the default backend"
-                let problem = FieldProblem("HostConflict", at: "spec.defaultBackend", text)
+                let problem = FieldProblem(FieldProblem.hostConflict, at: "spec.defaultBackend", text)
                 return self.problems[source.key, default: []].append(problem)
             }
-            return self.standard = Self.entry(RoutingRule(choices: [.init(action: action)]), source: source)
+            return self.standard = entry
         }
-        for host in spec.rules.map({ HostPattern(ingress: $0.host) }) + [.any] {
+        for host in hosts + [.any] {
             self.fallbacks.append(Self.entry(RoutingRule(host: host, choices: [.init(action: action)]), source: source))
         }
     }
@@ -187,10 +265,11 @@ struct IngressTranslation {
 
     private static func entry(_ rule: RoutingRule, source: Source) -> Entry {
         let annotations = source.annotations
-        let wildcard = HostPattern.child(of: String(rule.host.domain.drop { $0 != "." }.dropFirst()))
-        let isSecured = !source.secured.isDisjoint(with: [rule.host, wildcard, .any])
+        let isSecured = !source.secured.isDisjoint(with: [rule.host, .any] + rule.host.wildcards.prefix(1))
         let redirects =
             annotations.redirectsAlways || annotations.isPassthrough || annotations.redirectsWithTLS && isSecured
+        var rule = rule
+        rule.scopes = source.scopes
         return Entry(owner: source.key, rules: [rule], redirects: redirects)
     }
 
@@ -208,7 +287,7 @@ struct IngressTranslation {
                 throw .unsupported("\(field).resource", "only Services are backends")
             }
             let key = ObjectKey(namespace: source.key.namespace, name: named.name)
-            var service = try builder.service(
+            var service = try builder.services.backend(
                 key,
                 port: (Int(named.port.number), named.port.name),
                 at: "\(field).service"
@@ -236,15 +315,18 @@ struct IngressTranslation {
         }
         guard self.passedThrough[rule.host] != source.key else { return }
         if let other = self.passedThrough[rule.host] ?? self.certificates[rule.host]?.owner {
-            throw FieldProblem("HostConflict", at: field, "TLS for this host is taken by the Ingress \(other)")
+            throw FieldProblem(
+                FieldProblem.hostConflict,
+                at: field,
+                "TLS for this host is taken by the Ingress \(other)"
+            )
         }
         guard case .service(var service) = rule.choices.first?.action.target else { return }
         service.scheme = .tcp
         self.passedThrough[rule.host] = source.key
         builder.table.edit(port: builder.ports.https, isTLS: true) { port in
-            port.passthrough.append(
-                RoutingRule(host: rule.host, choices: [.init(action: .init(target: .service(service)))])
-            )
+            let choice = RoutingRule.Choice(action: .init(target: .service(service)))
+            port.passthrough.append(RoutingRule(host: rule.host, choices: [choice], scopes: source.scopes))
         }
     }
 
@@ -260,12 +342,20 @@ struct IngressTranslation {
         guard let canary = source.annotations.canary, !entry.hasCanary, entry.owner.namespace == source.key.namespace,
             let main = entry.rules.first?.choices.first?.action, let own = rule.choices.first?.action
         else {
-            throw FieldProblem("HostConflict", at: field, "this host and path are taken by the Ingress \(entry.owner)")
+            if rule.host == .any, source.annotations.canary == nil, entry.owner.namespace != source.key.namespace {
+                self.shadowed.append(Self.entry(rule, source: source))
+            }
+            throw FieldProblem(
+                FieldProblem.hostConflict,
+                at: field,
+                "this host and path are taken by the Ingress \(entry.owner)"
+            )
         }
         // As in ingress-nginx, a canary has all but its backend from the other Ingress.
         var action = main
         if case .service = main.target { action.target = own.target }
         var shared = rule
+        shared.scopes = source.scopes
         shared.choices = [
             .init(weight: canary.weight, action: action),
             .init(weight: max(canary.total - canary.weight, 0), action: main),
@@ -275,11 +365,19 @@ struct IngressTranslation {
                 host: rule.host,
                 path: rule.path,
                 conditions: [condition],
-                choices: [.init(action: isCanary ? action : main)]
+                choices: [.init(action: isCanary ? action : main)],
+                scopes: source.scopes
             )
         }
         entry.rules.append(shared)
         entry.hasCanary = true
         self.entries[claim] = entry
+    }
+}
+
+extension GuardedWork {
+    /// The ingress controller's work on an Ingress.
+    fileprivate init(translating ingress: NetworkingV1.Ingress) {
+        self.init("ingress-controller", on: ingress.underlying)
     }
 }

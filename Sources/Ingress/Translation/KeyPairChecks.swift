@@ -3,9 +3,7 @@ internal import SwiftASN1
 internal import X509
 
 /// The check of TLS Secrets. It remembers its verdicts from one pass to the next, as reading a key takes long.
-struct KeyPairChecks {
-    private static let bytesMax = 64 << 10
-
+struct KeyPairChecks: Sendable {
     private var current: [KeyPair: String?] = [:]
     private var former: [KeyPair: String?] = [:]
 
@@ -20,9 +18,6 @@ struct KeyPairChecks {
     }
 
     private static func check(_ pair: KeyPair) -> String? {
-        guard pair.certificatePEM.utf8.count + pair.privateKeyPEM.utf8.count <= Self.bytesMax else {
-            return "tls.crt and tls.key are larger than 64 KiB"
-        }
         guard let text = Self.block("CERTIFICATE", in: pair.certificatePEM),
             let leaf = try? Certificate(pemEncoded: text)
         else { return "tls.crt holds no certificate in PEM" }

@@ -1,140 +1,124 @@
-internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The routing table while Ingresses and Gateways add to it, and the lookups that they share.
+/// The routing table while Ingresses and Gateways add to it, within the hosts and the room that each namespace has.
+///
+/// Room is counted in bytes of the published table. That one measure also limits rules, backends, certificates and
+/// ports, since each of them is charged a minimum.
 struct TableBuilder {
-    /// The limits on rules: of one object, so that it cannot use up the table, and of all.
+    /// The limits of one object.
     static let rulesPerObjectMax = 2000
-    static let rulesMax = 30_000
-    /// The same in bytes of the published table, which has room for more: sizes are estimates.
-    private static let bytesPerObjectMax = 1_500_000
-    private static let bytesMax = 10_000_000
-    private static let keyPairBytesMax = 64 << 10
+    static let bytesPerObjectMax = 3_000_000
+    /// The room for all namespaces. With the owners of hosts it fits into the Secrets of `PublishedTable`.
+    static let bytesMax = 14_000_000
+    /// The most that an action takes without its filters. Each can be a backend of its own.
+    static let actionBytes = 450
+    static let pathBytesMax = 1024
+    /// The charge for a key pair is its size, within this range. A larger one is refused.
+    private static let keyPairBytes = 2500...(64 << 10)
 
-    let world: World
     let ports: IngressPorts
+    let services: ServiceDirectory
+    let owners: HostOwners
     var table = RoutingTable()
-    var checks: KeyPairChecks
-    private var ruleCount = 0
-    private var byteCount = 0
-    private var countedKeyPairs: Set<ObjectKey> = []
-    /// The LoadBalancers at the nodes' addresses, by their TCP ports.
-    private var balancers: [Int: ObjectKey] = [:]
+    private(set) var checks: KeyPairChecks
+    private var shares: FairShares<String>
+    /// The Secrets that are asked for and exist, each read once.
+    private var secrets: [ObjectKey: KeyPair] = [:]
+    /// The outcome for each Secret, by the namespaces that have paid for it.
+    private var keyPairs: [String: [ObjectKey: (pem: String, flaw: String?)]] = [:]
 
-    init(world: World, ports: IngressPorts, checks: KeyPairChecks = KeyPairChecks()) {
-        (self.world, self.ports, self.checks) = (world, ports, checks)
+    init(
+        world: World,
+        ports: IngressPorts,
+        services: ServiceDirectory,
+        demand: TableDemand,
+        memory: ClusterTranslation.Memory
+    ) {
+        (self.ports, self.services, self.checks) = (ports, services, memory.checks)
         self.checks.beginPass()
-        for service in world.list(CoreV1.Service.self) where BalancerAddressSource(of: service) == .nodes {
-            for port in service.spec.ports where port.protocol == "TCP" && !service.ingressPoints(of: port).isEmpty {
-                self.balancers[Int(port.port)] = ObjectKey(service.metadata)
-            }
+        self.owners = HostOwners(demand.hosts, after: memory.claims)
+        for key in Set(demand.keyPairs.values.joined()) {
+            guard let data = world.get(CoreV1.Secret.self, key)?.data else { continue }
+            self.secrets[key] = KeyPair(
+                certificatePEM: String(decoding: data["tls.crt"] ?? [], as: UTF8.self),
+                privateKeyPEM: String(decoding: data["tls.key"] ?? [], as: UTF8.self)
+            )
         }
-    }
-
-    /// The problem of a port that a LoadBalancer has: a listener there would take the Service's addresses away.
-    func conflict(onPort port: Int, at field: String) -> FieldProblem? {
-        self.balancers[port].map {
-            FieldProblem("PortUnavailable", at: field, "port \(port) is the LoadBalancer \($0)'s")
-        }
-    }
-
-    /// The addresses at which clients reach the proxies: those of the ready nodes, external ones if they have such.
-    /// A Gateway's status takes 16.
-    var addresses: [String] {
-        let ready = self.world.list(CoreV1.Node.self).map(\.status).filter { status in
-            status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
-        }
-        let all = ready.flatMap { status in
-            let external = status.addresses.filter { $0.type == "ExternalIP" }
-            return external.isEmpty ? status.addresses.filter { $0.type == "InternalIP" } : external
-        }
-        return all.compactMap { IPAddress($0.address)?.description }.reduce(into: []) { addresses, address in
-            if addresses.count < 16, !addresses.contains(address) { addresses.append(address) }
-        }
+        let charges = self.secrets.compactMapValues(Self.charge)
+        let keyPairBytes = demand.keyPairs.mapValues { $0.reduce(0) { $0 + (charges[$1] ?? 0) } }
+        self.shares = FairShares(of: Self.bytesMax, among: demand.bytes.merging(keyPairBytes, uniquingKeysWith: +))
+        let ownedHosts = self.owners.ownedHosts
+        self.table.ownedHosts = ownedHosts.isEmpty ? nil : ownedHosts
     }
 
     /// Makes room for the rules of one object.
-    mutating func reserve(rules count: Int, bytes: Int) throws(FieldProblem) {
-        guard count <= Self.rulesPerObjectMax, self.ruleCount + count <= Self.rulesMax else {
-            let limits = "\(Self.rulesPerObjectMax) for an object, \(Self.rulesMax) for the cluster"
-            throw .unsupported("spec.rules", "\(count) combinations of host and match are too many (\(limits))")
+    mutating func reserve(_ size: (rules: Int, bytes: Int), for namespace: String) throws(FieldProblem) {
+        guard size.rules <= Self.rulesPerObjectMax, size.bytes <= Self.bytesPerObjectMax else {
+            throw .unsupported(
+                "spec.rules",
+                "\(size.rules) combinations of host and match in \(size.bytes) bytes of the routing table are too many "
+                    + "for one object (\(Self.rulesPerObjectMax) in \(Self.bytesPerObjectMax) at most); split it up"
+            )
         }
-        try self.reserve(bytes: bytes, atMost: Self.bytesPerObjectMax, at: "spec.rules")
-        self.ruleCount += count
+        try self.reserve(bytes: size.bytes, for: namespace, at: "spec.rules")
     }
 
-    private mutating func reserve(bytes: Int, atMost limit: Int, at field: String) throws(FieldProblem) {
-        guard bytes <= limit, self.byteCount + bytes <= Self.bytesMax else {
-            let limits = "\(limit) for one, \(Self.bytesMax) for the cluster"
-            throw .unsupported(field, "\(bytes) bytes of the routing table are too many (\(limits))")
-        }
-        self.byteCount += bytes
+    /// Takes bytes out of a namespace's share.
+    mutating func reserve(bytes: Int, for namespace: String, at field: String) throws(FieldProblem) {
+        guard !self.shares.take(bytes, for: namespace) else { return }
+        let text =
+            "the routing table is full, and the namespace \(namespace) has used up its share of \(self.shares.limit) "
+            + "bytes; remove some of its Ingresses, routes or certificates"
+        throw FieldProblem(FieldProblem.shareExceeded, at: field, text)
     }
 
-    /// Finds the TCP port of a Service by its number or, without one, its name.
-    func service(
-        _ key: ObjectKey,
-        port wanted: (number: Int, name: String),
-        at field: String
-    ) throws(FieldProblem) -> ServiceBackend {
-        guard let spec = self.world.get(CoreV1.Service.self, key)?.spec else {
-            throw FieldProblem("BackendNotFound", at: field, "the Service \(key) does not exist")
+    /// The PEM text of a Secret's certificate and key, for which the namespace that refers to it pays once.
+    mutating func keyPair(_ key: ObjectKey, for namespace: String, at field: String) throws(FieldProblem) -> String {
+        func invalid(_ text: String) -> FieldProblem {
+            FieldProblem("InvalidCertificateRef", at: field, "the Secret \(key)\(text)")
         }
-        guard spec.type != "ExternalName" else {
-            throw FieldProblem("BackendNotFound", at: field, "the Service \(key) is an ExternalName, without endpoints")
+        guard let pair = self.secrets[key] else { throw invalid(" does not exist") }
+        var outcome = self.keyPairs[namespace]?[key]
+        if outcome == nil {
+            guard let charge = Self.charge(for: pair) else { throw invalid(": tls.crt and tls.key exceed 64 KiB") }
+            try self.reserve(bytes: charge, for: namespace, at: field)
+            outcome = ("\(pair.certificatePEM)\n\(pair.privateKeyPEM)\n", self.checks.flaw(of: pair))
+            self.keyPairs[namespace, default: [:]][key] = outcome
         }
-        let port = spec.ports.first { port in
-            ["", "TCP"].contains(port.protocol)
-                && (wanted.number == 0 ? port.name == wanted.name : port.port == wanted.number)
-        }
-        guard let port else {
-            let name = wanted.name.nonEmpty ?? "\(wanted.number)"
-            throw FieldProblem("BackendNotFound", at: field, "the Service \(key) has no TCP port \(name)")
-        }
-        let scheme: ServiceBackend.Scheme =
-            switch port.appProtocol?.lowercased() {
-            case "kubernetes.io/h2c", "h2c", "grpc": .h2c
-            case "https", "kubernetes.io/wss": .https
-            default: .http
-            }
-        return ServiceBackend(namespace: key.namespace, name: key.name, port: port.name, scheme: scheme)
-    }
-
-    /// The PEM text of a Secret's certificate and key.
-    mutating func keyPair(_ key: ObjectKey, at field: String) throws(FieldProblem) -> String {
-        guard let data = self.world.get(CoreV1.Secret.self, key)?.data else {
-            throw FieldProblem("InvalidCertificateRef", at: field, "the Secret \(key) does not exist")
-        }
-        let pair = KeyPair(
-            certificatePEM: String(decoding: data["tls.crt"] ?? [], as: UTF8.self),
-            privateKeyPEM: String(decoding: data["tls.key"] ?? [], as: UTF8.self)
-        )
-        if !self.countedKeyPairs.contains(key) {
-            let bytes = pair.certificatePEM.utf8.count + pair.privateKeyPEM.utf8.count
-            try self.reserve(bytes: bytes, atMost: Self.keyPairBytesMax, at: field)
-            self.countedKeyPairs.insert(key)
-        }
-        if let flaw = self.checks.flaw(of: pair) {
-            throw FieldProblem("InvalidCertificateRef", at: field, "the Secret \(key): \(flaw)")
-        }
-        return "\(pair.certificatePEM)\n\(pair.privateKeyPEM)\n"
+        if let flaw = outcome?.flaw { throw invalid(": \(flaw)") }
+        return outcome?.pem ?? ""
     }
 
     /// Serves a key pair for a host. Only so does a key get to the nodes.
-    mutating func serve(_ keyPair: (secret: ObjectKey, pem: String), for host: HostPattern, port: Int) {
+    mutating func serve(
+        _ keyPair: (secret: ObjectKey, pem: String),
+        for host: HostPattern,
+        port: Int,
+        scopes: [RoutingScope]
+    ) {
         self.table.keyPairs["\(keyPair.secret)"] = keyPair.pem
         self.table.edit(port: port, isTLS: true) {
-            $0.certificates.append(.init(host: host, keyPair: "\(keyPair.secret)"))
+            $0.certificates.append(.init(host: host, keyPair: "\(keyPair.secret)", scopes: scopes))
         }
+    }
+
+    /// Nil for a pair that is too large.
+    private static func charge(for pair: KeyPair) -> Int? {
+        let texts = [pair.certificatePEM, pair.privateKeyPEM]
+        guard texts.reduce(0, { $0 + $1.utf8.count }) <= Self.keyPairBytes.upperBound else { return nil }
+        return max(
+            texts.reduce(Self.actionBytes) { $0 + PublishedTable.size(ofText: $1) },
+            Self.keyPairBytes.lowerBound
+        )
     }
 
     /// Throws unless a text can be matched as, or be put into, the path of a request.
     static func check(path: String, at field: String) throws(FieldProblem) {
-        guard path.utf8.count <= 1024, path.isEmpty || path.hasPrefix("/") else {
-            throw .unsupported(field, "must begin with a slash, and have 1024 bytes at most")
+        guard path.utf8.count <= Self.pathBytesMax, path.isEmpty || path.hasPrefix("/") else {
+            throw .unsupported(field, "must begin with a slash, and have \(Self.pathBytesMax) bytes at most")
         }
     }
 

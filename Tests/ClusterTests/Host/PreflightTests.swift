@@ -1,5 +1,6 @@
 import ArgumentParser
 import Core
+import KubernetesAPI
 import Linux
 import Testing
 
@@ -101,7 +102,15 @@ struct PreflightTests {
         options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
         (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
         (options.hasIngress, options.ingressHTTPPort, options.ingressHTTPSPort) = (false, 8080, 8443)
-        options.backupSchedule = BackupSchedule(directory: "/backups", intervalSeconds: 1, retention: 1)
+        options.ingressNodes = try LabelSelector("node-role.kubernetes.io/ingress")
+        options.backupSchedule = BackupSchedule(
+            directory: "/backups",
+            intervalSeconds: 1,
+            retention: 1,
+            includesVolumes: true,
+            keyFile: "/backup.key",
+            command: "true"
+        )
         options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
         options.hasAdminNetworkPolicy = true
         (options.hasLoadBalancers, options.loadBalancerPool) = (false, AddressPool(["192.0.2.240"]))

@@ -1,0 +1,49 @@
+internal import KubernetesAPI
+
+/// An upper bound on what a route adds to the routing table for each of its hosts.
+///
+/// Matches, backends and filters multiply, so that a small route can stand for gigabytes. The bound is therefore taken
+/// from the document, before its rules are read. It is computed in floating point, which cannot overflow.
+struct RouteSize {
+    /// The bytes around one value of a document, once it is in the table.
+    private static let valueBytes = 80.0
+    /// The bytes of a rule without its host, its scopes and its match.
+    private static let ruleBytes = 150.0
+
+    private var rules = 0.0
+    private var bytes = 0.0
+
+    init(_ route: GatewayDocument) {
+        for rule in route.json["spec"]?["rules"]?.array ?? [] {
+            let backends = rule["backendRefs"]?.array ?? []
+            let (matches, choices) = (max(Self.count(rule["matches"]), 1), max(Double(backends.count), 1))
+            let filters = choices * Self.count(rule["filters"]) + backends.reduce(0) { $0 + Self.count($1["filters"]) }
+            let action = Double(TableBuilder.actionBytes) + Self.bytes(of: rule["filters"])
+            let actions = choices * action + backends.reduce(0) { $0 + Self.bytes(of: $1["filters"]) }
+            self.rules += matches
+            // A filter that rewrites a prefix repeats the path of its match.
+            self.bytes += matches * (Self.ruleBytes + actions) + (1 + filters) * Self.bytes(of: rule["matches"])
+        }
+    }
+
+    /// The size with these hosts. A route without any is still read once, for its conditions.
+    /// - Parameter scopeBytes: the length of the names of its scopes.
+    func total(hosts: [HostPattern], scopeBytes: Int) -> (rules: Int, bytes: Int) {
+        let copies = Double(max(hosts.count, 1))
+        let names = Double(hosts.reduce(0) { $0 + $1.domain.utf8.count + scopeBytes })
+        let most = Double(Int32.max)
+        return (Int(min(copies * self.rules, most)), Int(min(copies * self.bytes + names * self.rules, most)))
+    }
+
+    private static func count(_ list: JSONValue?) -> Double { Double(list?.array?.count ?? 0) }
+
+    private static func bytes(of value: JSONValue?) -> Double {
+        switch value {
+        case nil: 0
+        case .array(let elements)?: elements.reduce(Self.valueBytes) { $0 + Self.bytes(of: $1) }
+        case .object(let object)?: object.members.reduce(0) { $0 + Self.bytes(of: $1.value) }
+        case .string(let text)?: Self.valueBytes + Double(PublishedTable.size(ofText: text))
+        case .null?, .bool?, .integer?, .double?: Self.valueBytes
+        }
+    }
+}

@@ -1,0 +1,102 @@
+internal import Identity
+
+/// The `crt-list` of one port, which tells HAProxy the certificate for each server name.
+///
+/// HAProxy's own choice is not the one that we want. It prefers an ECDSA wildcard to an exact RSA certificate, its
+/// wildcards stand for one label only, and it serves a certificate without a filter for any name in it. So every name
+/// is assigned here, and each wildcard excludes the names below it that have a certificate of their own.
+struct CertificateList {
+    /// HAProxy reads lines of 64 KiB and 2,048 words at most.
+    private static let lineBytesMax = 60_000
+    private static let lineWordsMax = 2000
+    /// So many of the longest names fit into a line. Each line costs a TLS context, so that names are grouped.
+    private static let namesPerLine = 200
+
+    /// The wildcards that are served only for the hosts that rules name, since they have too many exclusions.
+    private(set) var narrowed: [HostPattern] = []
+    /// The first certificate without a host, which serves clients that ask for no name or an unknown one.
+    private(set) var standard: RoutingTable.Certificate?
+    /// The certificates by exact hosts and one-label wildcards, which is what HAProxy's filters can be.
+    private var assigned: [HostPattern: RoutingTable.Certificate] = [:]
+    /// By wildcard, the names below it that have another certificate.
+    private var exclusions: [HostPattern: [String]] = [:]
+
+    /// - Parameter hosts: the hosts of the port's rules.
+    init(_ certificates: [RoutingTable.Certificate], hosts: [HostPattern], keyPairs: [String: String]) {
+        let asked = Dictionary(certificates.map { ($0.host, $0) }) { first, _ in first }
+        func closest(to host: HostPattern) -> RoutingTable.Certificate? {
+            asked[host] ?? host.wildcards.lazy.compactMap { asked[$0] }.first
+        }
+        func names(in certificate: RoutingTable.Certificate) -> [HostPattern] {
+            let names = (try? PeerCertificate(pem: keyPairs[certificate.keyPair] ?? ""))?.dnsNames ?? []
+            return names.map { HostPattern(ingress: $0.lowercased()) }.filter { $0 != .any && $0.isValid }
+        }
+        self.standard = asked[.any]
+        var read: Set<String> = []
+        let deep = certificates.filter { $0.host == .descendant(of: $0.host.domain) }
+        let deepNames = deep.filter { read.insert($0.keyPair).inserted }.flatMap(names)
+        for host in Set((certificates.map(\.host) + hosts + deepNames).map(Self.filter)) where host != .any {
+            self.assigned[host] = closest(to: host)
+        }
+        // One without a host serves the names in it, unless another namespace's certificate does.
+        read = []
+        for certificate in certificates where certificate.host == .any && read.insert(certificate.keyPair).inserted {
+            for host in names(in: certificate) where asked[host] == nil {
+                let other = self.assigned[host] ?? closest(to: host)
+                let isOwnWildcard = other?.host != .any && other?.scopes?.first == certificate.scopes?.first
+                if other == nil || isOwnWildcard { self.assigned[host] = certificate }
+            }
+        }
+        self.resolveWildcards()
+    }
+
+    /// The content of the file.
+    var text: String {
+        var lines: [String] = []
+        var names: [String: [String]] = [:]
+        for (host, certificate) in self.assigned {
+            let (file, filter) = (HAProxyConfiguration.file(ofKeyPair: certificate.keyPair), Self.word(for: host))
+            if let excluded = self.exclusions[host] {
+                lines.append(([file, filter] + excluded.sorted()).joined(separator: " "))
+            } else {
+                names[file, default: []].append(filter)
+            }
+        }
+        for (file, filters) in names.mapValues({ $0.sorted() }) {
+            lines += stride(from: 0, to: filters.count, by: Self.namesPerLine).map { start in
+                ([file] + filters[start...].prefix(Self.namesPerLine)).joined(separator: " ")
+            }
+        }
+        // The first line is the default.
+        let first = self.standard.map { ["\(HAProxyConfiguration.file(ofKeyPair: $0.keyPair)) !*"] } ?? []
+        return (first + lines.sorted()).map { $0 + "\n" }.joined()
+    }
+
+    /// Gives each wildcard its exclusions, and drops the names that it serves anyway.
+    private mutating func resolveWildcards() {
+        var covered: [HostPattern: [HostPattern]] = [:]
+        for (host, certificate) in self.assigned where host == .exact(host.domain) {
+            guard let wildcard = host.wildcards.first, let other = self.assigned[wildcard] else { continue }
+            if other.keyPair == certificate.keyPair {
+                covered[wildcard, default: []].append(host)
+            } else {
+                self.exclusions[wildcard, default: []].append("!" + Self.word(for: host))
+            }
+        }
+        for (wildcard, words) in self.exclusions
+        where words.count > Self.lineWordsMax || words.reduce(0, { $0 + $1.utf8.count + 1 }) > Self.lineBytesMax {
+            (self.assigned[wildcard], covered[wildcard]) = (nil, nil)
+            self.narrowed.append(wildcard)
+        }
+        self.narrowed.sort { $0.domain < $1.domain }
+        for host in covered.values.joined() { self.assigned[host] = nil }
+    }
+
+    private static func filter(for host: HostPattern) -> HostPattern {
+        host == .descendant(of: host.domain) ? .child(of: host.domain) : host
+    }
+
+    private static func word(for host: HostPattern) -> String {
+        (host == .exact(host.domain) ? "" : "*.") + HAProxyText.name(host.domain)
+    }
+}

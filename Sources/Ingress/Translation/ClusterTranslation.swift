@@ -1,0 +1,58 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The translation of all Ingresses and Gateways of a cluster: the routing table, and what each object is told.
+struct ClusterTranslation: Sendable {
+    /// The state that one pass hands to the next.
+    struct Memory: Sendable {
+        /// The granted claims to hosts, the earliest first.
+        var claims: [HostClaim] = []
+        var checks = KeyPairChecks()
+    }
+
+    let table: RoutingTable
+    /// The addresses at which clients reach the proxies.
+    let addresses: [String]
+    /// The Ingresses that are ours, each with its problems.
+    let problems: [ObjectKey: [FieldProblem]]
+    /// The objects of the Gateway API whose status is to change.
+    let statuses: [GatewayTranslation.Update]
+    let memory: Memory
+
+    /// This takes time in proportion to the objects and the table, which can be seconds.
+    init(world: World, documents: GatewayDocuments, ports: IngressPorts, memory: Memory, now: Instant) {
+        let services = ServiceDirectory(world)
+        var gateways = GatewayTranslation(documents, world: world, ports: ports, services: services, now: now)
+        var ingresses = IngressTranslation(world)
+        var demand = TableDemand()
+        gateways.ask(&demand)
+        ingresses.ask(&demand)
+        var builder = TableBuilder(world: world, ports: ports, services: services, demand: demand, memory: memory)
+        self.addresses = Self.addresses(in: world, of: ports.nodes)
+        // Gateways come first: where both may use a host, a route wins over an Ingress with the same path.
+        gateways.add(to: &builder, addresses: self.addresses)
+        ingresses.add(to: &builder)
+        self.table = builder.table
+        self.problems = ingresses.problems
+        self.statuses = gateways.statuses
+        self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
+    }
+
+    /// The addresses of the ready nodes that serve ingress, external ones if they have such.
+    /// A Gateway's status takes 16.
+    private static func addresses(in world: World, of selector: LabelSelector) -> [String] {
+        let serving = world.list(CoreV1.Node.self).filter { selector.matches($0.metadata.labels) }
+        let ready = serving.map(\.status).filter { status in
+            status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        }
+        let all = ready.flatMap { status in
+            let external = status.addresses.filter { $0.type == "ExternalIP" }
+            return external.isEmpty ? status.addresses.filter { $0.type == "InternalIP" } : external
+        }
+        return all.compactMap { IPAddress($0.address)?.description }.reduce(into: []) { addresses, address in
+            if addresses.count < 16, !addresses.contains(address) { addresses.append(address) }
+        }
+    }
+}
