@@ -7,8 +7,11 @@ export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 # What building and running take, and what the tests and benchmarks try Martlet against.
 RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy busybox-static ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config crun $(RUN_PACKAGES)
-PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor
+    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun $(RUN_PACKAGES)
+PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
+    openssl python3-venv
+# Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
+TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
@@ -19,8 +22,8 @@ LINE_TABLES := -debug-info-format none -Xswiftc -gline-tables-only
 precompiled = -Xcxx -include-pch -Xcxx '$(CURDIR)/.build/headers/$(1).pch'
 # Nothing reads the index, and of what debuggers can know the lines are enough: a fourth of the build's time.
 DEBUG_FLAGS := --disable-index-store $(LINE_TABLES) $(call precompiled,O0)
-# For a machine that builds only once: a fourth less to compile, but each edit compiles its whole module anew.
-ifdef WHOLE_MODULES
+# Whole modules are a fourth less to compile. With INCREMENTAL=1 an edit compiles only the files that it affects.
+ifndef INCREMENTAL
 DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2
 endif
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
@@ -37,7 +40,7 @@ UP_BUILD := $(if $(QUICK),build,release)
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) $(UP_PROGRAM))
 
-.PHONY: help deps test-deps build release package hot-symbols test test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release package hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -46,8 +49,24 @@ help: ## Print this list.
 deps: ## Install the Debian packages that are missing.
 	$(call install,$(PACKAGES))
 
-test-deps: deps ## Install the programs that tests and benchmarks compare with.
+peers: deps ## Install the programs that tests and benchmarks compare with.
 	$(call install,$(PEERS))
+
+test-deps: peers $(TOOLS) ## The same, and put kubectl and the Python clients into .build/tools.
+
+.build/tools/bin/kubectl: Tests/Harness/obtain-kubectl.sh | peers
+	$< $@
+
+# It is unpacked rather than installed, since it would replace a kubectl that the machine has.
+.build/tools/debian/usr/bin/kubectl: | peers
+	rm -rf .build/tools/debian && mkdir -p .build/tools/debian
+	cd .build/tools/debian && { apt-get download -qq kubernetes-client || \
+	    { $(SUDO) apt-get update -q && apt-get download -qq kubernetes-client; }; } && dpkg-deb -x *.deb . && rm *.deb
+
+.build/tools/python/requirements.txt: Tests/Harness/requirements.txt | peers
+	/usr/bin/python3 -m venv --clear $(@D)
+	$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --use-pep517 --requirement $<
+	cp $< $@
 
 define install
 	@missing=(); for p in $(1); do \
@@ -67,11 +86,11 @@ endef
 .build/hot-symbols: $(HOT_SYMBOLS) Sources/Packaging/unnamed-functions.ld
 	@mkdir -p $(@D) && rm -f .build/release/martlet && gzip -dc $< > $@
 
-build test generate simulate: .build/headers/O0.pch
+build test-build generate: .build/headers/O0.pch
 release: .build/headers/O2.pch .build/hot-symbols
 
 build: deps ## Build everything for debugging.
-	@[ -e .build/debug/mctl ] || echo "The first debug build takes 15 to 22 minutes of processor time," \
+	@[ -e .build/debug/mctl ] || echo "The first debug build takes 15 to 30 minutes of processor time," \
 	    "of which $$(nproc) cores share most."
 	$(SWIFT) build $(DEBUG_FLAGS)
 
@@ -97,12 +116,17 @@ lint: ## Hold the sources against .swift-format.
 format: ## Format the sources in place.
 	swift format format --in-place --parallel --recursive $(FORMATTED)
 
-test: test-deps lint ## Build and run every test; the ten slowest are named at the end.
+test-build: deps
 	$(SWIFT) build --build-tests $(DEBUG_FLAGS)
-	Tests/run.sh
 
-test-long: export MARTLET_LONG_TESTS = 1
-test-long: test ## The same with what needs minutes by nature: run it before a release.
+test: test-deps lint test-build ## Build and run the tests; the slowest, the skipped and the failed are named at the end.
+	$(SUDO) Tests/run.sh
+
+test-unit: peers test-build ## Build and run the quick tests, without root.
+	Tests/run.sh --unit
+
+test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
+	$(SUDO) Tests/run.sh --long
 
 # The tests make it again elsewhere (GENERATED=...) with the plugin that is built (PLUGIN=...) and compare.
 GENERATED ?= Generated
@@ -123,8 +147,7 @@ SEEDS ?= $(if $(HOURS),100,1000)
 SIMULATED = RAFT_SEED=$$seed RAFT_SEEDS=$(SEEDS) SIMULATION_SEED=$$seed SIMULATION_SEEDS=$(SEEDS) \
     swift test --skip-build --no-parallel --filter 'RaftClusterTests|StoreSimulationTests.StoreSimulationTests'
 
-simulate: deps ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.
-	$(SWIFT) build --build-tests $(DEBUG_FLAGS)
+simulate: test-build ## Run Raft and the store through SEEDS simulated clusters with faults, from SEED on; or anew for HOURS.
 ifdef HOURS
 	@end=$$(( $$(date +%s) + $$(awk 'BEGIN { print int($(HOURS) * 3600) }') )); seed=$$(date +%s); failed=0; \
 	while [ $$(date +%s) -lt $$end ]; do \
@@ -147,7 +170,7 @@ fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of 
 bench: release ## Print what the release build costs and how fast it is.
 	.build/release/martlet bench
 
-bench-store: test-deps release ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
+bench-store: peers release ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
 	.build/release/martlet bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
 
 bench-api: release ## Print this API server's costs and rates, and those of KUBECONFIG's server (its process: PID) beside them.
@@ -161,19 +184,20 @@ bench-scheduler: release ## Print the scheduler's rates and costs on NODES hollo
 bench-scale: release ## Print the time and memory that the control plane needs for 50,000 pods on 5,000 hollow nodes.
 	.build/release/martlet bench scale $(if $(QUICK),--nodes 500 --deployments 50)
 
-bench-node: test-deps release ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
+bench-node: peers release ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
 	$(SUDO) .build/release/martlet bench node --pods $(if $(QUICK),5,50)
 
-bench-cluster: test-deps release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
+bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
 
-bench-network: test-deps release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
+bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
 	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 
-soak: release ## Create and delete RATE pods a second on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
-	$(SUDO) .build/release/martlet bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) $(if $(BESIDE),--beside $(BESIDE))
+soak: release ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
+	$(SUDO) .build/release/martlet bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \
+	    $(if $(APPLICATIONS),--applications $(APPLICATIONS)) $(if $(BESIDE),--beside $(BESIDE))
 
 pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
 	$(SUDO) .build/release/martlet bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
@@ -181,8 +205,8 @@ pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Servic
 up: $(UP_BUILD) ## Start a cluster on this machine, with a sample Deployment and Service; QUICK=1 from the debug build.
 	$(SUDO) $(UP_PROGRAM) up --detach --sample $(UP_FLAGS)
 
-stop: ## End the cluster's process; its pods go on, and the next make up takes them over.
+stop: ## End the cluster's processes; its pods go on, and the next make up takes them over.
 	$(SUDO) $(BUILT_PROGRAM) stop $(UP_FLAGS)
 
-reset: ## Remove every trace of the cluster; where there is a terminal it asks first.
+reset: ## Remove the cluster; at a terminal it asks first. Volumes that hold data stay unless you confirm their deletion.
 	$(SUDO) $(BUILT_PROGRAM) reset $(UP_FLAGS)

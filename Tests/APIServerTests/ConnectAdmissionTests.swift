@@ -189,7 +189,7 @@ struct ConnectAdmissionTests {
         }
     }
 
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func kubectlTellsOfTheRefusal() async throws {
         let authority = try CertificateAuthority(commonName: "hooks", now: SystemWallClock().now())
         try await WebhookServer.run(authority) { _, body in

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Whole clusters with IPv6: beside IPv4, and alone.
@@ -81,7 +82,7 @@ struct AddressFamilyTests {
         $M reset $F >/dev/null; traces | diff $D/before -
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aMachineWithBothFamiliesGetsADualStackCluster() throws {
+    @Test(.isolatedMachine) func aMachineWithBothFamiliesGetsADualStackCluster() throws {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.functions + Self.dualStack),
             [
@@ -132,7 +133,7 @@ struct AddressFamilyTests {
         $M reset $F >/dev/null; traces | diff $D/before -
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func twoNodesNeedNoIPv4() throws {
+    @Test(.isolatedMachine, .long) func twoNodesNeedNoIPv4() throws {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.functions + Self.alone),
             [

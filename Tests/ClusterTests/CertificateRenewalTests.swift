@@ -4,7 +4,7 @@ import Testing
 struct CertificateRenewalTests {
     /// A watch and a stream from a pod that were opened with the first certificate outlive it, while every new client,
     /// the controllers, and the API server as a client of the kubelet go by certificates that did not exist then.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nobodyNoticesARenewal() throws {
+    @Test(.isolatedMachine) func nobodyNoticesARenewal() throws {
         let output = try IsolatedMachine.run(
             """
             echo "== up"; timeout 100 $M up $F --certificate-validity-seconds 24 --detach --sample >/dev/null

@@ -3,15 +3,7 @@ import Testing
 /// A whole cluster through its life: up, up again, killed, up again, reset.
 @Suite(.serialized)
 struct ClusterLifeTests {
-    private static let isPossible = IsolatedMachine.obstacle == nil
-
-    @Test func saysWhatIsMissing() {
-        if let obstacle = IsolatedMachine.obstacle {
-            Issue.record("cluster tests are skipped: \(obstacle)", severity: .warning)
-        }
-    }
-
-    @Test(.enabled(if: isPossible)) func sampleRunsAndResetLeavesNoTrace() throws {
+    @Test(.isolatedMachine) func sampleRunsAndResetLeavesNoTrace() throws {
         let output = try IsolatedMachine.run(
             """
             traces() {
@@ -50,14 +42,13 @@ struct ClusterLifeTests {
         let again = output["again"] ?? ""
         #expect(again.contains("nothing to do"))
         #expect(again.hasSuffix("status 0"))
-        if IsolatedMachine.has("kubectl") {
-            #expect(output["host port"] == "pod/port created\npod/port condition met\nport")
-        }
+        #expect(output["host port"] == "pod/port created\npod/port condition met\nport")
         // Containers and rules outlive the process.
         #expect(output["kill"] == "3")
         let adopt = output["adopt"] ?? ""
         #expect(adopt.hasSuffix("status 0"), "\(adopt)")
         // The same three pods, not three new ones.
+        #expect(!Self.answers(up).isEmpty)
         #expect(Self.answers(adopt) == Self.answers(up))
         // Components have the rights of Kubernetes' roles, and find them to be enough.
         #expect(output["refused"] == "0", "\(output["refused"] ?? "")")

@@ -3,9 +3,7 @@ import Testing
 /// What a pod sees of the cluster: names, services, its token.
 @Suite(.serialized)
 struct DNSAndServicesTests {
-    private static let isPossible = IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl")
-
-    @Test(.enabled(if: isPossible)) func theCorefileIsFollowedAndItsFaultsAreEvents() throws {
+    @Test(.isolatedMachine) func theCorefileIsFollowedAndItsFaultsAreEvents() throws {
         let output = try IsolatedMachine.run(
             #"""
             timeout 100 $M up $F --detach >/dev/null
@@ -37,7 +35,7 @@ struct DNSAndServicesTests {
         )
     }
 
-    @Test(.enabled(if: isPossible)) func podsReachServicesByNameAlsoAfterAllWasTakenDown() throws {
+    @Test(.isolatedMachine) func podsReachServicesByNameAlsoAfterAllWasTakenDown() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample >/dev/null

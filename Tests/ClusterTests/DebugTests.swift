@@ -3,7 +3,7 @@ import Testing
 /// `kubectl debug`: a container added to a running pod, a copy of a pod, a pod that looks at its node.
 @Suite(.serialized)
 struct DebugTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func podsAndNodesAreDebugged() throws {
+    @Test(.isolatedMachine) func podsAndNodesAreDebugged() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample >/dev/null

@@ -2,7 +2,7 @@ import Testing
 
 /// Dynamic resource allocation in a whole cluster, up to the driver, for which `ClaimManagerTests` stand.
 struct DeviceClaimTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aClaimIsMadeAllocatedAndGivenBack() throws {
+    @Test(.isolatedMachine) func aClaimIsMadeAllocatedAndGivenBack() throws {
         let output = try IsolatedMachine.run(
             #"""
             timeout 100 $M up $F --detach --feature-gates=DynamicResourceAllocation=true >/dev/null

@@ -3,7 +3,7 @@ import Testing
 /// What Kubernetes 1.32 leaves off, switched on for a whole cluster.
 @Suite(.serialized)
 struct FeatureGateTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func podsUseWhatIsSwitchedOn() throws {
+    @Test(.isolatedMachine) func podsUseWhatIsSwitchedOn() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample --feature-gates=AllAlpha=true,AllBeta=true >/dev/null
@@ -60,7 +60,7 @@ struct FeatureGateTests {
         #expect(output["api"] == "pods/resize", "\(output)")
     }
 
-    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func whatIsUnknownIsRefused() throws {
+    @Test(.isolatedMachine) func whatIsUnknownIsRefused() throws {
         let output = try IsolatedMachine.run("echo '== up'; $M up $F --detach --feature-gates=Flying=true; echo $?")
         #expect(output["up"]?.contains("--feature-gates: feature gate Flying cannot be switched") == true, "\(output)")
         #expect(output["up"]?.hasSuffix("\n0") == false, "\(output)")

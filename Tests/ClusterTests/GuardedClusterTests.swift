@@ -2,7 +2,7 @@ import Testing
 
 /// What a fresh `martlet up` guards without being told to, on a machine that has no network at all.
 struct GuardedClusterTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func freshClusterIsGuarded() throws {
+    @Test(.isolatedMachine) func freshClusterIsGuarded() throws {
         let output = try IsolatedMachine.run(
             """
             ip link delete up0

@@ -19,7 +19,7 @@ enum IsolatedMachine {
     static let hasKubectl = Self.obstacle == nil && Self.has("kubectl")
 
     static func has(_ program: String) -> Bool {
-        ["/usr/bin", "/usr/local/bin", "/bin"].contains {
+        [TestTools.programs, "/usr/bin", "/usr/local/bin", "/bin"].contains {
             FileManager.default.isExecutableFile(atPath: "\($0)/\(program)")
         }
     }
@@ -42,19 +42,22 @@ enum IsolatedMachine {
     static func run(_ script: String) throws -> [String: String] {
         let directory = "/tmp/martlet-test-\(UUID().uuidString.prefix(8).lowercased())"
         let prelude = """
-            export PATH=$PATH:/usr/sbin:/sbin
+            export PATH=\(TestTools.programs):$PATH:/usr/sbin:/sbin
             M=\(Self.martlet); MCTL=${M%martlet}mctl; D=\(directory)
             F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
-            export KUBECONFIG=$D/kubeconfig ETCDCTL_API=3
-            mkdir -p $D; trap '{ timeout 60 $M reset $F
+            export KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D.cache ETCDCTL_API=3
+            mkdir -p $D; trap '{ timeout 60 $M reset $F; rm -rf $KUBECACHEDIR
                 findmnt -rno TARGET | grep "^$D/" | sort -r | xargs -r umount -l; rm -rf $D; } >/dev/null 2>&1' EXIT
             ip link set lo up
             ip link add up0 type veth peer name up1 && ip link set up1 up
             ip addr add 192.0.2.1/24 dev up0 && ip link set up0 up && ip route add default via 192.0.2.2
             k() { timeout 150 kubectl "$@" 2>&1; }
             until_true() {
-                local deadline=$((SECONDS + 120))
-                until "$@" >/dev/null 2>&1; do [ $SECONDS -lt $deadline ] || return 1; sleep 0.1; done
+                local deadline=$((SECONDS + 120)) tries=0
+                # The pause grows, since each try of kubectl takes a tenth of a second from what is waited for.
+                until "$@" >/dev/null 2>&1; do
+                    [ $SECONDS -lt $deadline ] || return 1; sleep 0.$((++tries < 8 ? tries / 2 + 1 : 5))
+                done
             }
             capture() { captured=$("$@" 2>&1); }
             eventually() {

@@ -3,7 +3,7 @@ import Testing
 /// kubectl's ways to run workloads and to take nodes out of service.
 @Suite(.serialized)
 struct KubectlManagingTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesAndWorkloadsAreManaged() throws {
+    @Test(.isolatedMachine) func nodesAndWorkloadsAreManaged() throws {
         let output = try IsolatedMachine.run(
             KubectlScript.start + """
                 hide() { sed "s/$node/NODE/"; }

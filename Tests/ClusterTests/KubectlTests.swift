@@ -1,17 +1,10 @@
+import TestSupport
 import Testing
 
 /// The real kubectl against a real cluster.
 @Suite(.serialized)
 struct KubectlTests {
-    private static let isPossible = IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl")
-
-    @Test func saysWhatIsMissing() {
-        if !IsolatedMachine.has("kubectl") {
-            Issue.record("kubectl tests are skipped: kubectl is not installed", severity: .warning)
-        }
-    }
-
-    @Test(.enabled(if: isPossible)) func workloadsRun() throws {
+    @Test(.isolatedMachine) func workloadsRun() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample >/dev/null
@@ -78,7 +71,7 @@ struct KubectlTests {
         #expect(output["delete"] == "deployment.apps \"hello\" deleted\nNo resources found in default namespace.")
     }
 
-    @Test(.enabled(if: isPossible && IsolatedMachine.has("etcdctl"))) func storeSpeaksEtcd() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/etcdctl")) func storeSpeaksEtcd() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach >/dev/null

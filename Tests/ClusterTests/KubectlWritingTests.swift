@@ -3,7 +3,7 @@ import Testing
 /// kubectl's ways to write objects, and to wait for what comes of them.
 @Suite(.serialized)
 struct KubectlWritingTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func objectsAreWritten() throws {
+    @Test(.isolatedMachine) func objectsAreWritten() throws {
         let output = try IsolatedMachine.run(
             KubectlScript.start + """
                 sed 's/replicas: 1/replicas: 2/' $D/web.yaml > $D/two.yaml

@@ -1,11 +1,10 @@
+import TestSupport
 import Testing
 
 /// The kubelet's own server: who may ask it, and what it answers.
 @Suite(.serialized)
 struct KubeletServerTests {
-    private static let isPossible = IsolatedMachine.hasKubectl && IsolatedMachine.has("python3")
-
-    @Test(.enabled(if: isPossible)) func usersMayWhatTheirRolesSay() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/python3")) func usersMayWhatTheirRolesSay() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample >/dev/null

@@ -3,7 +3,7 @@ import Testing
 
 /// The autoscaler of the public introductions, on a real load.
 struct LoadAutoscalingTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted)) func replicasFollowTheCPU() throws {
+    @Test(.isolatedMachine, .long) func replicasFollowTheCPU() throws {
         let output = try IsolatedMachine.run(
             KubectlScript.start + #"""
                 k set resources deploy web --requests cpu=10m --limits cpu=50m >/dev/null; settle
@@ -74,7 +74,7 @@ struct LoadAutoscalingTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func replicasFollowWhatPodsExpose() throws {
+    @Test(.isolatedMachine) func replicasFollowWhatPodsExpose() throws {
         let output = try IsolatedMachine.run(
             Self.instrumented + #"""
                 echo "== served"

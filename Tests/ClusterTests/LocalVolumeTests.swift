@@ -72,11 +72,12 @@ struct LocalVolumeTests {
         echo "== restarted"
         $M stop --all $F >/dev/null; findmnt -rno TARGET | grep "^$D/"; rm -rf $D/state
         timeout 100 $M up $F --detach >/dev/null; eventually starts 4
-        echo "== reset"; $M reset $F | grep -E 'persistent|Nothing' | sed "s,$D,,"; ls $D/data 2>/dev/null
+        echo "== reset"
+        $M reset --delete-volumes $F | grep -E 'persistent|Nothing' | sed "s,$D,,"; ls $D/data 2>/dev/null
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func dataOfAStatefulSetOutliveItsPodsMartletAndTheMachine() throws {
+    @Test(.isolatedMachine) func dataOfAStatefulSetOutliveItsPodsMartletAndTheMachine() throws {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.helpers + Self.database),
             [
@@ -147,7 +148,7 @@ struct LocalVolumeTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func volumesAreCopiedExpandedAndReclaimed() throws {
+    @Test(.isolatedMachine) func volumesAreCopiedExpandedAndReclaimed() throws {
         let full = "code = ResourceExhausted desc = no space left"
         KubectlScript.compare(
             try IsolatedMachine.run(Self.helpers + Self.life),
@@ -184,7 +185,7 @@ struct LocalVolumeTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted)) func workersHaveVolumesButNoRights() throws {
+    @Test(.isolatedMachine, .long) func workersHaveVolumesButNoRights() throws {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.helpers + Self.workers),
             ["made": "0 1 0", "followed": "node-2\nnode-2\nmine", "rights": "no\nno\nno", "reclaimed": "2\n0"]

@@ -1,9 +1,10 @@
+import TestSupport
 import Testing
 
 /// `mctl debug` beside `kubectl debug`: the same pods and containers, words and errors.
 @Suite(.serialized)
 struct MctlDebugTests {
-    @Test(.enabled(if: StreamTests.isPossible)) func theSameIsMade() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func theSameIsMade() throws {
         let output = try IsolatedMachine.run(
             MctlStreamTests.start + """
                 cat > $D/rich.yaml <<'YAML'

@@ -3,7 +3,7 @@ import Testing
 
 /// `mctl describe` beside kubectl's.
 struct MctlDescribeTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func kindsWithAFormOfTheirOwnLookAlike() throws {
+    @Test(.isolatedMachine) func kindsWithAFormOfTheirOwnLookAlike() throws {
         let kinds = try #require(Bundle.module.url(forResource: "described", withExtension: "yaml")).path
         let output = try IsolatedMachine.run(
             """

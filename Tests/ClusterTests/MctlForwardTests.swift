@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `mctl port-forward`, `cp` and `proxy` beside the real kubectl's.
-@Suite(.serialized)
+@Suite(.serialized, .isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script"))
 struct MctlForwardTests {
     private static let pods = """
         apiVersion: v1
@@ -68,46 +69,51 @@ struct MctlForwardTests {
 
             """
 
-    @Test(.enabled(if: StreamTests.isPossible)) func portsAreForwarded() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                echo "== pod"; forward pod/served 18080:8080
-                echo "== name"; ports=2 forward served 18080:echo 18081:8080
-                echo "== service"; ports=2 forward svc/served 18080:web 18081:81
-                echo "== headless"; forward svc/headless 8080
-                echo "== address"; forward --address 127.0.0.1,localhost,192.0.2.1 served 18080:8080
-                echo "== chosen"; chosen=1 forward served :8080
-                echo "== taken"
-                take 18090
-                forward served 18090:8080 18091:8080 2>&1
-                try port-forward served 18090:8080
-                end $taken
-                echo "== refused"; tried=
-                try port-forward served
-                try port-forward nopod 80
-                try port-forward done 80
-                try port-forward served 0
-                try port-forward served 70000
-                try port-forward served a:80
-                try port-forward served web
-                try port-forward served 18000:talk
-                try port-forward svc/served 18000:83
-                try port-forward svc/served nothing
-                try port-forward svc/served 18000:82
-                try port-forward --address nowhere served 18000:8080
-                echo $tried
-                echo "== lost"
-                for program in kubectl $MCTL; do
-                    rm -f $D/out
-                    timeout 120 $program port-forward served 18080:81 >$D/out 2>$D/err & pid=$!
-                    until_true forwards $D/out
-                    echo hello | timeout 60 busybox nc 127.0.0.1 18080 >/dev/null
-                    wait $pid; echo "status $?"
-                    cat $D/out
-                    sed -E 's/^E[0-9]{4} .*\\] //; s/[0-9a-f]{64}/ID/g; s#/[^"]*/netns[^"]*#PATH#' $D/err
-                done
-                """
-        )
+    private static let cluster = SharedCluster(
+        start: Self.start,
+        scripts: [Self.forwarding, Self.copying, Self.proxying]
+    )
+
+    private static let forwarding = """
+        echo "== pod"; forward pod/served 18080:8080
+        echo "== name"; ports=2 forward served 18080:echo 18081:8080
+        echo "== service"; ports=2 forward svc/served 18080:web 18081:81
+        echo "== headless"; forward svc/headless 8080
+        echo "== address"; forward --address 127.0.0.1,localhost,192.0.2.1 served 18080:8080
+        echo "== chosen"; chosen=1 forward served :8080
+        echo "== taken"
+        take 18090
+        forward served 18090:8080 18091:8080 2>&1
+        try port-forward served 18090:8080
+        end $taken
+        echo "== refused"; tried=
+        try port-forward served
+        try port-forward nopod 80
+        try port-forward done 80
+        try port-forward served 0
+        try port-forward served 70000
+        try port-forward served a:80
+        try port-forward served web
+        try port-forward served 18000:talk
+        try port-forward svc/served 18000:83
+        try port-forward svc/served nothing
+        try port-forward svc/served 18000:82
+        try port-forward --address nowhere served 18000:8080
+        echo $tried
+        echo "== lost"
+        for program in kubectl $MCTL; do
+            rm -f $D/out
+            timeout 120 $program port-forward served 18080:81 >$D/out 2>$D/err & pid=$!
+            until_true forwards $D/out
+            echo hello | timeout 60 busybox nc 127.0.0.1 18080 >/dev/null
+            wait $pid; echo "status $?"
+            cat $D/out
+            sed -E 's/^E[0-9]{4} .*\\] //; s/[0-9a-f]{64}/ID/g; s#/[^"]*/netns[^"]*#PATH#' $D/err
+        done
+        """
+
+    @Test func portsAreForwarded() throws {
+        let output = try Self.cluster.output(of: Self.forwarding)
         let lost = """
             status 1
             Forwarding from 127.0.0.1:18080 -> 81
@@ -135,65 +141,65 @@ struct MctlForwardTests {
         return (lines + ["Handling connection for \(ports[0].local)", "hello", "status 0"]).joined(separator: "\n")
     }
 
-    @Test(.enabled(if: StreamTests.isPossible)) func filesAreCopied() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                mkdir -p $D/tree/sub/deep $D/tree/empty; cd $D
-                head -c 3000000 /dev/urandom > tree/big; echo text > tree/sub/deep/text; echo odd > "tree/sub/ä b"
-                ln -s ../big tree/sub/link; chmod 751 tree/sub/deep/text; touch -d @1000000000 tree/big
-                long=$(printf 'n%.0s' $(seq 150)); echo long > tree/$long
-                k exec pod -- sh -c 'busybox mkdir /k /m; for t in mkdir test; do busybox ln -s busybox /bin/$t; done'
-                within() { k exec pod -- sh -c "cd $1 && busybox find . $2 {} + | busybox sort"; }
-                list() { within $1 "-exec busybox stat -c '%n %F %a %s'"; }
-                sums() { within $1 "-type f -exec busybox sha256sum"; }
-                both() {
-                    timeout 60 kubectl cp "$1" "$(echo "$2" | sed 's#@#/k#')" $3 >out1 2>err1; s1=$?
-                    timeout 60 $MCTL cp "$1" "$(echo "$2" | sed 's#@#/m#')" $3 >out2 2>err2; s2=$?
-                    sed -i 's#/m#/k#g' out2 err2
-                    # On a busy machine kubectl may notice that its connection was closed, and logs that.
-                    sed -i '/websocket: close sent/d' err1
-                    cmp -s out1 out2 && cmp -s err1 err2 && [ $s1 = $s2 ] && tried="$tried $s1" && return
-                    echo "$*: status $s1 and $s2"; diff out1 out2; diff err1 err2
-                }
-                echo "== to"
-                both tree pod:@
-                both tree/ pod:@/renamed
-                both tree/big pod:@/file
-                both tree/big default/pod:@/
-                both tree/sub/deep/text pod:@/plain --no-preserve
-                both tree/big two-pods:@/x
-                both tree/big pod:@/none/x
-                both nothing pod:@/x
-                diff <(list /k) <(list /m) && echo $tried; tried=
-                sums /m >sums
-                sums /k | diff - sums
-                wc -l <sums
-                echo "== from"
-                mkdir k m
-                from() {
-                    (cd k && timeout 60 kubectl cp "$@" >../out1 2>../err1); s1=$?
-                    (cd m && timeout 60 $MCTL cp "$@" >../out2 2>../err2); s2=$?
-                    sed -i 's/kubectl/mctl/g; /websocket: close sent/d' out1 err1
-                    cmp -s out1 out2 && cmp -s err1 err2 && [ $s1 = $s2 ] && tried="$tried $s1" && return
-                    echo "$*: status $s1 and $s2"; diff out1 out2; diff err1 err2
-                }
-                from pod:/m/tree tree
-                from pod:/m/file file
-                from pod:m/file relative
-                from pod:m/file .
-                from pod:m/file /proc/none/file
-                from -c nope pod:/m/file x
-                from nopod:/m/file x
-                from two:/etc two
-                from --retries=2 pod:/m/file retried
-                diff -r k m && echo $tried; tried=
-                find m/tree | sort | sed "s/nnn*/long/"
-                cmp tree/big m/file && cmp tree/big m/tree/big && cmp tree/big m/retried && echo whole
-                echo "== refused"
-                try cp; try cp a; try cp a b; try cp a:b c:d; try cp :a b; try cp a/b/c:d e; try cp "" a:b; try cp a: b
-                echo $tried
-                """
-        )
+    private static let copying = """
+        mkdir -p $D/tree/sub/deep $D/tree/empty; cd $D
+        head -c 3000000 /dev/urandom > tree/big; echo text > tree/sub/deep/text; echo odd > "tree/sub/ä b"
+        ln -s ../big tree/sub/link; chmod 751 tree/sub/deep/text; touch -d @1000000000 tree/big
+        long=$(printf 'n%.0s' $(seq 150)); echo long > tree/$long
+        k exec pod -- sh -c 'busybox mkdir /k /m; for t in mkdir test; do busybox ln -s busybox /bin/$t; done'
+        within() { k exec pod -- sh -c "cd $1 && busybox find . $2 {} + | busybox sort"; }
+        list() { within $1 "-exec busybox stat -c '%n %F %a %s'"; }
+        sums() { within $1 "-type f -exec busybox sha256sum"; }
+        both() {
+            timeout 60 kubectl cp "$1" "$(echo "$2" | sed 's#@#/k#')" $3 >out1 2>err1; s1=$?
+            timeout 60 $MCTL cp "$1" "$(echo "$2" | sed 's#@#/m#')" $3 >out2 2>err2; s2=$?
+            sed -i 's#/m#/k#g' out2 err2
+            # On a busy machine kubectl may notice that its connection was closed, and logs that.
+            sed -i '/websocket: close sent/d' err1
+            cmp -s out1 out2 && cmp -s err1 err2 && [ $s1 = $s2 ] && tried="$tried $s1" && return
+            echo "$*: status $s1 and $s2"; diff out1 out2; diff err1 err2
+        }
+        echo "== to"
+        both tree pod:@
+        both tree/ pod:@/renamed
+        both tree/big pod:@/file
+        both tree/big default/pod:@/
+        both tree/sub/deep/text pod:@/plain --no-preserve
+        both tree/big two-pods:@/x
+        both tree/big pod:@/none/x
+        both nothing pod:@/x
+        diff <(list /k) <(list /m) && echo $tried; tried=
+        sums /m >sums
+        sums /k | diff - sums
+        wc -l <sums
+        echo "== from"
+        mkdir k m
+        from() {
+            (cd k && timeout 60 kubectl cp "$@" >../out1 2>../err1); s1=$?
+            (cd m && timeout 60 $MCTL cp "$@" >../out2 2>../err2); s2=$?
+            sed -i 's/kubectl/mctl/g; /websocket: close sent/d' out1 err1
+            cmp -s out1 out2 && cmp -s err1 err2 && [ $s1 = $s2 ] && tried="$tried $s1" && return
+            echo "$*: status $s1 and $s2"; diff out1 out2; diff err1 err2
+        }
+        from pod:/m/tree tree
+        from pod:/m/file file
+        from pod:m/file relative
+        from pod:m/file .
+        from pod:m/file /proc/none/file
+        from -c nope pod:/m/file x
+        from nopod:/m/file x
+        from two:/etc two
+        from --retries=2 pod:/m/file retried
+        diff -r k m && echo $tried; tried=
+        find m/tree | sort | sed "s/nnn*/long/"
+        cmp tree/big m/file && cmp tree/big m/tree/big && cmp tree/big m/retried && echo whole
+        echo "== refused"
+        try cp; try cp a; try cp a b; try cp a:b c:d; try cp :a b; try cp a/b/c:d e; try cp "" a:b; try cp a: b
+        echo $tried
+        """
+
+    @Test func filesAreCopied() throws {
+        let output = try Self.cluster.output(of: Self.copying)
         let expected = [
             "to": "0 0 0 0 0 1 1 1\n11",
             "from": """
@@ -213,54 +219,54 @@ struct MctlForwardTests {
         KubectlScript.compare(output, expected)
     }
 
-    @Test(.enabled(if: StreamTests.isPossible)) func requestsAreProxied() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                mkdir -p $D/www/sub; echo hello > $D/www/a.txt; echo '<b>' > $D/www/sub/index.html
-                get() { curl -s -m 20 -o - -w '%{http_code} %{content_type}\\n' "$@"; }
-                # Asks both programs, started with the same arguments, the same things.
-                ask() {
-                    for program in kubectl $MCTL; do
-                        number=$((${number:-8200} + 1)); p=http://127.0.0.1:$number; answers=$D/answers.${program##*/}
-                        rm -f $D/log
-                        timeout 150 $program proxy --port=$number "${flags[@]}" >$D/log 2>&1 & pid=$!
-                        until_true grep -q Starting $D/log
-                        cat $D/log >$answers; "$@" >>$answers 2>&1
-                        end $pid
-                        sed -i "s/:$number/:PORT/g" $answers
-                    done
-                    diff $D/answers.kubectl $D/answers.mctl && echo same
-                }
-                plain() {
-                    get $p/api/v1/namespaces/default/pods/pod | grep -v creationTimestamp
-                    get $p/version; get $p/nowhere; get -H 'Host: evil.example' $p/version
-                    get $p/api/v1/namespaces/default/pods/pod/exec; get -X POST $p/api/v1/namespaces -d '{}'
-                    get -H 'Content-Type: application/json' $p/api/v1/namespaces/default/configmaps \\
-                        -d "{\\"metadata\\":{\\"name\\":\\"made-$number\\"}}" | grep -c made
-                    head -1 <(curl -sN -m 120 "$p/api/v1/namespaces/default/pods?watch=1") | cut -c1-20
-                    get $p/api/v1/namespaces/default/pods/http:served:9/proxy/ | cut -c1-40
-                    rm -f $D/pf
-                    timeout 120 kubectl --server $p port-forward pod/served 18080:8080 >$D/pf & pf=$!
-                    until_true grep -q Forwarding $D/pf; echo through | timeout 60 busybox nc 127.0.0.1 18080; end $pf
-                }
-                prefixed() {
-                    get $p/custom/version; get $p/version; get $p/static/a.txt; get $p/static/; get $p/static/sub/
-                    get $p/static/none; get $p/custom/api/v1/namespaces/kube-system
-                    get -X DELETE $p/custom/api/v1/namespaces/default/configmaps/none
-                }
-                echo "== plain"; flags=(); ask plain
-                echo "== prefixed"
-                flags=(--api-prefix=/custom/ --www=$D/www --reject-methods=DELETE --accept-paths='^/version,^/api')
-                ask prefixed
-                echo "== socket"; rm $D/log
-                timeout 120 $MCTL proxy -u $D/socket >$D/log & pid=$!
-                until_true grep -q Starting $D/log; sed "s#$D##" $D/log; stat -c %a $D/socket
-                curl -s --unix-socket $D/socket http://localhost/healthz; echo; end $pid
-                echo "== refused"
-                take 8100
-                try proxy --port=8100; try proxy --port=8100 --unix-socket=/tmp/x; echo $tried; end $taken
-                """
-        )
+    private static let proxying = """
+        mkdir -p $D/www/sub; echo hello > $D/www/a.txt; echo '<b>' > $D/www/sub/index.html
+        get() { curl -s -m 20 -o - -w '%{http_code} %{content_type}\\n' "$@"; }
+        # Asks both programs, started with the same arguments, the same things.
+        ask() {
+            for program in kubectl $MCTL; do
+                number=$((${number:-8200} + 1)); p=http://127.0.0.1:$number; answers=$D/answers.${program##*/}
+                rm -f $D/log
+                timeout 150 $program proxy --port=$number "${flags[@]}" >$D/log 2>&1 & pid=$!
+                until_true grep -q Starting $D/log
+                cat $D/log >$answers; "$@" >>$answers 2>&1
+                end $pid
+                sed -i "s/:$number/:PORT/g" $answers
+            done
+            diff $D/answers.kubectl $D/answers.mctl && echo same
+        }
+        plain() {
+            get $p/api/v1/namespaces/default/pods/pod | grep -v creationTimestamp
+            get $p/version; get $p/nowhere; get -H 'Host: evil.example' $p/version
+            get $p/api/v1/namespaces/default/pods/pod/exec; get -X POST $p/api/v1/namespaces -d '{}'
+            get -H 'Content-Type: application/json' $p/api/v1/namespaces/default/configmaps \\
+                -d "{\\"metadata\\":{\\"name\\":\\"made-$number\\"}}" | grep -c made
+            head -1 <(curl -sN -m 120 "$p/api/v1/namespaces/default/pods?watch=1") | cut -c1-20
+            get $p/api/v1/namespaces/default/pods/http:served:9/proxy/ | cut -c1-40
+            rm -f $D/pf
+            timeout 120 kubectl --server $p port-forward pod/served 18080:8080 >$D/pf & pf=$!
+            until_true grep -q Forwarding $D/pf; echo through | timeout 60 busybox nc 127.0.0.1 18080; end $pf
+        }
+        prefixed() {
+            get $p/custom/version; get $p/version; get $p/static/a.txt; get $p/static/; get $p/static/sub/
+            get $p/static/none; get $p/custom/api/v1/namespaces/kube-system
+            get -X DELETE $p/custom/api/v1/namespaces/default/configmaps/none
+        }
+        echo "== plain"; flags=(); ask plain
+        echo "== prefixed"
+        flags=(--api-prefix=/custom/ --www=$D/www --reject-methods=DELETE --accept-paths='^/version,^/api')
+        ask prefixed
+        echo "== socket"; rm $D/log
+        timeout 120 $MCTL proxy -u $D/socket >$D/log & pid=$!
+        until_true grep -q Starting $D/log; sed "s#$D##" $D/log; stat -c %a $D/socket
+        curl -s --unix-socket $D/socket http://localhost/healthz; echo; end $pid
+        echo "== refused"
+        take 8100
+        try proxy --port=8100; try proxy --port=8100 --unix-socket=/tmp/x; echo $tried; end $taken
+        """
+
+    @Test func requestsAreProxied() throws {
+        let output = try Self.cluster.output(of: Self.proxying)
         let expected = [
             "plain": "same", "prefixed": "same", "socket": "Starting to serve on /socket\n700\nok",
             "refused": "1 1",

@@ -2,7 +2,7 @@ import Testing
 
 /// `mctl cordon`, `drain`, `autoscale` and `version`.
 struct MctlNodeTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aNodeIsDrainedWithinItsBudgets() throws {
+    @Test(.isolatedMachine) func aNodeIsDrainedWithinItsBudgets() throws {
         let output = try IsolatedMachine.run(
             KubectlScript.start + #"""
                 m() { timeout 120 $MCTL "$@" 2>&1 | sed -E "s/\b$node\b/NODE/; s/web-[a-z0-9-]+/web-POD/"; }

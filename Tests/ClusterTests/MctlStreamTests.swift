@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// `mctl`'s commands that carry streams, beside the real kubectl's: the same output, the same errors, the same status.
@@ -19,7 +20,7 @@ struct MctlStreamTests {
 
             """
 
-    @Test(.enabled(if: StreamTests.isPossible)) func commandsRun() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func commandsRun() throws {
         let output = try IsolatedMachine.run(
             Self.start + """
                 cat > $D/two.yaml <<'YAML'
@@ -107,7 +108,7 @@ struct MctlStreamTests {
         KubectlScript.compare(output, expected)
     }
 
-    @Test(.enabled(if: StreamTests.isPossible)) func terminalsAreHandedOver() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func terminalsAreHandedOver() throws {
         let output = try IsolatedMachine.run(
             Self.start + """
                 cat > $D/two.yaml <<'YAML'

@@ -30,7 +30,7 @@ struct NetworkPolicyTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func policiesHoldFromAPodsStartAndWhileMartletIsDown() throws {
+    @Test(.isolatedMachine) func policiesHoldFromAPodsStartAndWhileMartletIsDown() throws {
         let output = try IsolatedMachine.run(
             Self.functions + #"""
                 timeout 100 $M up $F --detach --sample >/dev/null; k delete deploy/hello --now >/dev/null
@@ -54,7 +54,7 @@ struct NetworkPolicyTests {
                 nft flush table $(nft list tables inet | grep policy | cut -d ' ' -f 2-); blocked stranger $target
                 echo "== down"
                 namespace=/proc/$(pgrep -fx '[/a-z ]*sleep 1000')/ns/net
-                kill -9 $(cat $D/state/martlet.pid)
+                kill -9 $(cat $D/state/martlet.pid); until_true flock -n $D/state/martlet.pid true
                 nsenter --net=$namespace curl -s -m 1 $target; echo $?
                 until_true timeout 100 $M up $F --detach
                 echo "== relabelled"; k label pod stranger app=friend >/dev/null; eventually reach stranger $web
@@ -71,7 +71,7 @@ struct NetworkPolicyTests {
         )
     }
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func adminPoliciesComeFirstAndLastWithIPv6Alone() throws {
+    @Test(.isolatedMachine, .long) func adminPoliciesComeFirstAndLastWithIPv6Alone() throws {
         let output = try IsolatedMachine.run(
             Self.functions + #"""
                 ip address flush dev up0 scope global; ip address add 2001:db8:1::1/64 dev up0 nodad
@@ -123,7 +123,7 @@ struct NetworkPolicyTests {
         )
     }
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted)) func policiesHoldAcrossNodes() throws {
+    @Test(.isolatedMachine, .long) func policiesHoldAcrossNodes() throws {
         let output = try IsolatedMachine.run(
             Self.functions + #"""
                 $M up $F --nodes 2 --network-backend vxlan --sample > $D/up 2>&1 || { cat $D/up; exit; }
@@ -141,7 +141,7 @@ struct NetworkPolicyTests {
                 eventually reach near $(address friend):8080
                 policy out 'podSelector: {}, policyTypes: [Egress]'; blocked near $(address friend):8080
                 echo "== rights"
-                for request in 'watch networkpolicies' 'create networkpolicies' 'list secrets'; do
+                for request in 'watch networkpolicies' 'create networkpolicies' 'list secrets' 'list pods'; do
                     k auth can-i $request -A --as system:node:node-2 --as-group system:nodes | cut -d ' ' -f 1
                 done
                 """#
@@ -150,7 +150,7 @@ struct NetworkPolicyTests {
             output,
             [
                 "tunnel": "1", "ingress": "web\nblocked\nblocked", "worker's DNS": "web", "egress": "friend\nblocked",
-                "rights": "yes\nno\nno",
+                "rights": "yes\nno\nno\nno",
             ]
         )
     }

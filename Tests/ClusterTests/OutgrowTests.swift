@@ -1,30 +1,25 @@
+import TestSupport
 import Testing
 
 /// The API server on a cluster of three store processes, of which one is killed while it is used.
-@Suite(.enabled(if: IsolatedMachine.obstacle == nil, "\(IsolatedMachine.obstacle ?? "")"))
+@Suite(.isolatedMachine)
 struct OutgrowTests {
     /// Whose processes they are.
-    enum Kind: String, CaseIterable, Sendable {
+    enum Kind: String, Sendable {
         case etcd
         case martlet
 
-        var isPossible: Bool { self == .martlet || IsolatedMachine.has("etcd") }
         var command: String { self == .etcd ? "etcd" : "$M store" }
     }
 
-    private static let isPossible = IsolatedMachine.has("kubectl") && IsolatedMachine.has("etcdctl")
-
-    @Test(
-        .enabled(if: isPossible, "needs kubectl and etcdctl"),
-        arguments: Kind.allCases.filter(\.isPossible)
-    )
+    @Test(.needs("/usr/bin/etcdctl", "/usr/bin/etcd"), arguments: LongTests.cases([Kind.martlet, .etcd]))
     func aStoreThatLosesItsLeaderGoesOnServing(_ kind: Kind) throws {
         let output = try IsolatedMachine.run(
             """
             # For its certificates and the kubeconfig.
             timeout 100 $M up $F --detach >/dev/null; P=$D/data/pki
             # Its ports are free only when it is gone.
-            old=$(cat $D/state/martlet.pid); kill -9 $old; while kill -0 $old 2>/dev/null; do sleep 0.1; done
+            kill -9 $(cat $D/state/martlet.pid); until_true flock -n $D/state/martlet.pid true
             cluster=m1=http://127.0.0.1:1380,m2=http://127.0.0.1:2380,m3=http://127.0.0.1:3380
             for i in 1 2 3; do
                 client=http://127.0.0.1:${i}379 peer=http://127.0.0.1:${i}380

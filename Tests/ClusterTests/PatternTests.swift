@@ -1,12 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Pods of several containers, one for each of the patterns that they are made for.
 @Suite(.serialized)
 struct PatternTests {
-    private static let isPossible = IsolatedMachine.hasKubectl
-
-    @Test(.enabled(if: isPossible)) func sidecarsAmbassadorsAndAdaptersWork() throws {
+    @Test(.isolatedMachine, .long) func sidecarsAmbassadorsAndAdaptersWork() throws {
         let manifests = try #require(Bundle.module.url(forResource: "Patterns", withExtension: nil)).path
         let output = try IsolatedMachine.run(
             """

@@ -6,7 +6,7 @@ import Testing
 struct PauseTests {
     /// Seconds of what `make pause` does for minutes: a node controller's verdict on the silent node is written by
     /// hand, as the cluster's own would take longer to give it.
-    @Test(.enabled(if: IsolatedMachine.obstacle == nil, "\(IsolatedMachine.obstacle ?? "")"))
+    @Test(.isolatedMachine)
     func aClusterThatSleptComesRightByItself() throws {
         let output = try IsolatedMachine.run(
             """

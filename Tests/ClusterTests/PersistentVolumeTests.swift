@@ -3,9 +3,7 @@ import Testing
 /// Volumes that outlive pods.
 @Suite(.serialized)
 struct PersistentVolumeTests {
-    private static let isPossible = IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl")
-
-    @Test(.enabled(if: isPossible)) func dataOutlivesThePodOfAStatefulSet() throws {
+    @Test(.isolatedMachine) func dataOutlivesThePodOfAStatefulSet() throws {
         let output = try IsolatedMachine.run(
             """
             timeout 100 $M up $F --detach --sample >/dev/null

@@ -1,11 +1,9 @@
+import TestSupport
 import Testing
 
 /// The service proxy in a cluster, with the node's own processes as clients and endpoints.
 struct ServiceProxyTests {
-    private static let isPossible =
-        IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl") && IsolatedMachine.has("python3")
-
-    @Test(.enabled(if: isPossible)) func flowsMoveOnAndTheTableOfAFormerVersionGoes() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/python3")) func flowsMoveOnAndTheTableOfAFormerVersionGoes() throws {
         let output = try IsolatedMachine.run(
             """
             \(Self.helpers)

@@ -3,18 +3,8 @@ import Testing
 
 /// Connections from the real kubectl through the API server and the kubelet into containers: over WebSocket, as it
 /// wants them, and over SPDY, to which it falls back.
-@Suite(.serialized)
+@Suite(.serialized, .isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script"))
 struct StreamTests {
-    static let isPossible =
-        IsolatedMachine.obstacle == nil && IsolatedMachine.has("kubectl") && IsolatedMachine.has("python3")
-        && IsolatedMachine.has("script")
-
-    @Test func saysWhatIsMissing() {
-        for program in ["kubectl", "python3", "script"] where !IsolatedMachine.has(program) {
-            Issue.record("stream tests are skipped: \(program) is not installed", severity: .warning)
-        }
-    }
-
     static let start = """
         timeout 100 $M up $F --detach --sample >/dev/null
         k run pod --image=martlet.local/hello:1 --command -- sh -c 'while true; do sleep 1; done' >/dev/null
@@ -28,40 +18,48 @@ struct StreamTests {
 
         """
 
-    @Test(.enabled(if: isPossible)) func commandsRun() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                head -c 20000000 /dev/urandom > $D/big; sum=$(sha256sum < $D/big)
-                for protocol in websocket spdy; do
-                    use_$protocol
-                    echo "== $protocol"
-                    timeout 120 kubectl exec -v=8 pod -- true 2>&1 | grep -oE 'Upgrade: [a-zA-Z0-9/.]+$' | tail -1
-                    k exec pod -- sh -c 'echo out; exit 7'; echo "status $?"
-                    echo typed | k exec -i pod -- cat
-                    timeout 60 kubectl exec pod -- sh -c 'echo err >&2' 2>&1 >/dev/null
-                    [ "$(timeout 60 kubectl exec -i pod -- cat < $D/big | sha256sum)" = "$sum" ] && echo same
-                    [ "$(timeout 60 kubectl exec -i pod -- sha256sum < $D/big)" = "$sum" ] && echo same
-                    k cp $D/big pod:/tmp/big-$protocol && k cp pod:/tmp/big-$protocol $D/back >/dev/null
-                    cmp $D/big $D/back && echo same
-                    script -qec "stty cols 100 rows 40
-                        kubectl exec -it pod -- sh -c 'until sleep 0.5; stty size 2>&1 | busybox grep -q 40; do :; done
-                        tty; stty size; echo \\$TERM; exit 3'" /dev/null \
-                        </dev/null | tr -d '\\r' | sed 's/^^@//'
-                done
-                use_websocket
-                echo "== refused"
-                k exec pod -c nope -- true; k exec nopod -- true
-                k exec pod -- /nope | grep -o 'exec: "/nope": .*'
-                echo "== proxy"
-                node=$(kubectl get nodes -o jsonpath='{.items[0].metadata.name}')
-                k get --raw /api/v1/nodes/$node/proxy/healthz; echo
-                path=/api/v1/namespaces/default
-                name=$(kubectl get pods -l app=hello -o jsonpath='{.items[0].metadata.name}')
-                [ "$(k get --raw $path/pods/$name:8080/proxy/)" = $name ] && echo pod
-                k get --raw $path/services/http:hello:80/proxy/ | grep -o '^hello'
-                k get --raw $path/services/hello:81/proxy/
-                """
-        )
+    /// The size of a large transfer: more than the windows and queues on its way hold.
+    private static let sizeBytes = LongTests.areWanted ? 100_000_000 : 5_000_000
+
+    private static let cluster = SharedCluster(
+        start: Self.start,
+        scripts: [Self.running, Self.forwarding, Self.attaching]
+    )
+
+    private static let running = """
+        head -c \(Self.sizeBytes) /dev/urandom > $D/big; sum=$(sha256sum < $D/big)
+        for protocol in websocket spdy; do
+            use_$protocol
+            echo "== $protocol"
+            timeout 120 kubectl exec -v=8 pod -- true 2>&1 | grep -oE 'Upgrade: [a-zA-Z0-9/.]+$' | tail -1
+            k exec pod -- sh -c 'echo out; exit 7'; echo "status $?"
+            echo typed | k exec -i pod -- cat
+            timeout 60 kubectl exec pod -- sh -c 'echo err >&2' 2>&1 >/dev/null
+            [ "$(timeout 60 kubectl exec -i pod -- cat < $D/big | sha256sum)" = "$sum" ] && echo same
+            [ "$(timeout 60 kubectl exec -i pod -- sha256sum < $D/big)" = "$sum" ] && echo same
+            k cp $D/big pod:/tmp/big-$protocol && k cp pod:/tmp/big-$protocol $D/back >/dev/null
+            cmp $D/big $D/back && echo same
+            script -qec "stty cols 100 rows 40
+                kubectl exec -it pod -- sh -c 'until sleep 0.5; stty size 2>&1 | busybox grep -q 40; do :; done
+                tty; stty size; echo \\$TERM; exit 3'" /dev/null \
+                </dev/null | tr -d '\\r' | sed 's/^^@//'
+        done
+        use_websocket
+        echo "== refused"
+        k exec pod -c nope -- true; k exec nopod -- true
+        k exec pod -- /nope | grep -o 'exec: "/nope": .*'
+        echo "== proxy"
+        node=$(kubectl get nodes -o jsonpath='{.items[0].metadata.name}')
+        k get --raw /api/v1/nodes/$node/proxy/healthz; echo
+        path=/api/v1/namespaces/default
+        name=$(kubectl get pods -l app=hello -o jsonpath='{.items[0].metadata.name}')
+        [ "$(k get --raw $path/pods/$name:8080/proxy/)" = $name ] && echo pod
+        k get --raw $path/services/http:hello:80/proxy/ | grep -o '^hello'
+        k get --raw $path/services/hello:81/proxy/
+        """
+
+    @Test func commandsRun() throws {
+        let output = try Self.cluster.output(of: Self.running)
         for (name, upgrade) in [("websocket", "websocket"), ("spdy", "SPDY/3.1")] {
             #expect(
                 output[name] == """
@@ -101,29 +99,29 @@ struct StreamTests {
         )
     }
 
-    @Test(.enabled(if: isPossible)) func portsAreForwarded() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                cat > $D/echo.py <<'PY'
-                \(Self.echoClient)
-                PY
-                kubectl exec pod -- nc -ll -p 8080 -e cat >/dev/null 2>&1 &
-                until_true listens pod
-                port=18000
-                for protocol in websocket spdy; do
-                    use_$protocol; port=$((port + 2))
-                    kubectl port-forward pod/pod $port:8080 $((port + 1)):81 > $D/log 2>&1 &
-                    until_true grep -q "$((port + 1)) -> 81" $D/log
-                    echo "== $protocol"
-                    timeout 120 python3 $D/echo.py $port \(LongTests.areWanted ? 100_000_000 : 20_000_000) 1
-                    timeout 120 python3 $D/echo.py $port 2000000 5
-                    timeout 60 python3 $D/echo.py $((port + 1)) 10 1
-                    until_true grep -q lost $D/log
-                    grep -oE 'an error occurred forwarding [0-9]+ -> 81: error forwarding port 81 to pod' $D/log
-                    grep -oE '127.0.0.1:81: connect: connection refused' $D/log
-                done
-                """
-        )
+    private static let forwarding = """
+        cat > $D/echo.py <<'PY'
+        \(Self.echoClient)
+        PY
+        kubectl exec pod -- nc -ll -p 8080 -e cat >/dev/null 2>&1 &
+        until_true listens pod
+        port=18000
+        for protocol in websocket spdy; do
+            use_$protocol; port=$((port + 2))
+            kubectl port-forward pod/pod $port:8080 $((port + 1)):81 > $D/log 2>&1 &
+            until_true grep -q "$((port + 1)) -> 81" $D/log
+            echo "== $protocol"
+            timeout 120 python3 $D/echo.py $port \(Self.sizeBytes) 1
+            timeout 120 python3 $D/echo.py $port \(Self.sizeBytes / 10) 5
+            timeout 60 python3 $D/echo.py $((port + 1)) 10 1
+            until_true grep -q lost $D/log
+            grep -oE 'an error occurred forwarding [0-9]+ -> 81: error forwarding port 81 to pod' $D/log
+            grep -oE '127.0.0.1:81: connect: connection refused' $D/log
+        done
+        """
+
+    @Test func portsAreForwarded() throws {
+        let output = try Self.cluster.output(of: Self.forwarding)
         for (name, port) in [("websocket", 18003), ("spdy", 18005)] {
             #expect(
                 output[name] == """
@@ -138,31 +136,31 @@ struct StreamTests {
         }
     }
 
-    @Test(.enabled(if: isPossible)) func clientsAttach() throws {
-        let output = try IsolatedMachine.run(
-            Self.start + """
-                cat > $D/reader.yaml <<'YAML'
-                \(Self.reader)
-                YAML
-                k apply -f $D/reader.yaml >/dev/null
-                k wait --for=condition=Ready pod/reader --timeout=120s >/dev/null
-                for protocol in websocket spdy; do
-                    use_$protocol
-                    echo "== $protocol"
-                    kubectl attach -i reader <<<$protocol >$D/$protocol 2>/dev/null & attached=$!
-                    until_true grep got $D/$protocol; { kill -KILL $attached; wait $attached; } 2>/dev/null
-                    cat $D/$protocol
-                done
-                echo "== end"
-                echo end | timeout 120 kubectl attach -i reader 2>/dev/null | wc -c
-                echo "== log"; k logs reader | head -2
-                echo "== run"
-                use_websocket
-                echo hello | timeout 120 kubectl run once --rm -i --restart=Never --quiet \
-                    --image=martlet.local/hello:1 --command -- sh -c 'read x; echo got $x; exit 5' 2>/dev/null
-                echo "status $?"
-                """
-        )
+    private static let attaching = """
+        cat > $D/reader.yaml <<'YAML'
+        \(Self.reader)
+        YAML
+        k apply -f $D/reader.yaml >/dev/null
+        k wait --for=condition=Ready pod/reader --timeout=120s >/dev/null
+        for protocol in websocket spdy; do
+            use_$protocol
+            echo "== $protocol"
+            kubectl attach -i reader <<<$protocol >$D/$protocol 2>/dev/null & attached=$!
+            until_true grep got $D/$protocol; { kill -KILL $attached; wait $attached; } 2>/dev/null
+            cat $D/$protocol
+        done
+        echo "== end"
+        echo end | timeout 120 kubectl attach -i reader 2>/dev/null | wc -c
+        echo "== log"; k logs reader | head -2
+        echo "== run"
+        use_websocket
+        echo hello | timeout 120 kubectl run once --rm -i --restart=Never --quiet \
+            --image=martlet.local/hello:1 --command -- sh -c 'read x; echo got $x; exit 5' 2>/dev/null
+        echo "status $?"
+        """
+
+    @Test func clientsAttach() throws {
+        let output = try Self.cluster.output(of: Self.attaching)
         #expect(output["websocket"] == "got websocket", "\(output)")
         #expect(output["spdy"] == "got spdy", "\(output)")
         // The last output of a container that ends at once: all of it.

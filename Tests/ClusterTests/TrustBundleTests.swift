@@ -2,7 +2,7 @@ import Testing
 
 /// ClusterTrustBundles from the publisher to a pod's files.
 struct TrustBundleTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aPodMountsTheAPIServersAuthority() throws {
+    @Test(.isolatedMachine) func aPodMountsTheAPIServersAuthority() throws {
         let output = try IsolatedMachine.run(
             #"""
             gates=ClusterTrustBundle=true,ClusterTrustBundleProjection=true

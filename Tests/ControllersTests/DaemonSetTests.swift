@@ -79,7 +79,8 @@ struct DaemonSetTests {
             #expect(running >= 1)
             simulation.startPods()
         }
-        #expect(simulation.world.list(CoreV1.Pod.self).allSatisfy { $0.spec.containers[0].image == "agent:2" })
+        let images = simulation.world.list(CoreV1.Pod.self).map { $0.spec.containers[0].image }
+        #expect(images == Array(repeating: "agent:2", count: 2))
         let revisions = simulation.world.list(AppsV1.ControllerRevision.self).sorted { $0.revision < $1.revision }
         #expect(revisions.map(\.revision) == [1, 2])
         let data = String(decoding: revisions[0].data.raw, as: UTF8.self)

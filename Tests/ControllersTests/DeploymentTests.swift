@@ -113,7 +113,8 @@ struct DeploymentTests {
         let sets = self.sets(simulation)
         #expect(sets.map { $0.spec.replicas ?? 0 } == [0, 4])
         #expect(sets.map(Self.revision) == [1, 2])
-        #expect(simulation.world.list(CoreV1.Pod.self).allSatisfy { $0.spec.containers[0].image == "nginx:2" })
+        let images = simulation.world.list(CoreV1.Pod.self).map { $0.spec.containers[0].image }
+        #expect(images == Array(repeating: "nginx:2", count: 4))
         #expect(try self.status(simulation).observedGeneration == 2)
     }
 
@@ -133,6 +134,7 @@ struct DeploymentTests {
         simulation.change(AppsV1.Deployment.self, self.key) { $0.spec.replicas = 5 }
         simulation.settle()
         let names = self.sets(simulation).map(\.metadata.name)
+        #expect(names.count == 2)
         for (name, change) in zip(names, ["from 11 to 5", "from 7 to 3"]) {
             #expect(simulation.events.contains("ScalingReplicaSet: Scaled down replica set \(name) \(change)"))
         }
@@ -167,7 +169,7 @@ struct DeploymentTests {
         let second = try #require(self.sets(simulation).first).metadata
         #expect(second.name == first.name && second.uid != first.uid)
         let pods = simulation.world.list(CoreV1.Pod.self)
-        #expect(pods.map(\.metadata.name) == names)
+        #expect(pods.count == 3 && pods.map(\.metadata.name) == names)
         #expect(pods.allSatisfy { $0.metadata.ownerReferences.map(\.uid) == [second.uid] })
     }
 
@@ -197,7 +199,8 @@ struct DeploymentTests {
         }
         self.setImage(&simulation, "nginx:2")
         simulation.settle()
-        #expect(simulation.world.list(CoreV1.Pod.self).allSatisfy { $0.spec.containers[0].image == "nginx:1" })
+        let images = simulation.world.list(CoreV1.Pod.self).map { $0.spec.containers[0].image }
+        #expect(images == Array(repeating: "nginx:1", count: 3))
         for pod in simulation.world.list(CoreV1.Pod.self) {
             simulation.change(CoreV1.Pod.self, ObjectKey(pod.metadata)) { $0.metadata.finalizers = [] }
             simulation.delete(CoreV1.Pod.resource, ObjectKey(pod.metadata))

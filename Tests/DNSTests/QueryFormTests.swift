@@ -57,6 +57,7 @@ struct QueryFormTests {
             "10-244-0-1.many~", "_p._tcp.many~", "1.0.244.10.in-addr.arpa", "1-2-3-4.a.pod.cluster.local", ".",
         ]
         let queries = try names.map { try ServiceProbe.query($0, .any, size: 600).bytes() }
+        var answered = 0
         for round in 0..<3000 {
             var bytes = queries[round % queries.count]
             for _ in 0..<round % 3 + 1 {
@@ -68,6 +69,8 @@ struct QueryFormTests {
             if round % 7 == 0 { bytes.removeLast(.random(in: bytes.indices, using: &random)) }
             guard case .answered = self.probe.outcome(bytes) else { continue }
             #expect(try DNSMessage(bytes: self.probe.exchange.reply.bytes).isResponse)
+            answered += 1
         }
+        #expect(answered > 100)
     }
 }

@@ -62,8 +62,8 @@ struct ProtobufJSONTests {
     @Test(arguments: 0..<12)
     func brokenBytesAreRefused(seed: Int) throws {
         var random = RandomMessage(seed: UInt64(seed))
-        var bytes = random.message(CoreV1.Pod.schema).protobuf()
-        guard !bytes.isEmpty else { return }
+        var bytes: [UInt8] = []
+        while bytes.isEmpty { bytes = random.message(CoreV1.Pod.schema).protobuf() }
         for step in 0..<100 {
             let place = (step * 7919 + seed * 104_729) % bytes.count
             let old = bytes[place]

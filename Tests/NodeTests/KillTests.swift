@@ -1,6 +1,7 @@
 import Linux
 import RPC
 import Runtime
+import TestSupport
 import Testing
 import Wire
 
@@ -20,7 +21,7 @@ struct KillTests {
         _ = await calling.result
     }
 
-    @Test(arguments: [0, 3, 8, 15, 25, 40, 60, 90])
+    @Test(arguments: LongTests.cases([3, 25, 60, 0, 8, 15, 40, 90], few: 3))
     func aRepeatedCallSucceedsWhereverTheRuntimeWasKilled(_ milliseconds: Int) async throws {
         let runtime = try RuntimeFixture()
         try await runtime.importBusybox()

@@ -22,7 +22,7 @@ struct KubeletKillTests {
           - {name: c, image: "busybox:test", command: [sh, -c, "sleep 1000"], volumeMounts: *mounts}
         """
 
-    @Test(arguments: [30, 130, 230, 340, 450])
+    @Test(arguments: LongTests.cases([130, 340, 30, 230, 450], few: 2))
     func thePodIsThereOnceWhereverTheKubeletWasKilled(_ milliseconds: Int) async throws {
         try await RuntimeFixture.run { runtime in
             try await runtime.importBusybox()

@@ -22,9 +22,9 @@ import Testing
     @Test(arguments: 0..<200) func agreesWithCounting(seed: Int) {
         var random = SeededGenerator(seed: UInt64(seed))
         func draw() -> [NodeID] { Self.ids(1, 2, 3, 4, 5, 6, 7).filter { _ in random.chance(0.5) } }
-        let voters = draw()
+        var voters = draw()
+        while voters.isEmpty { voters = draw() }
         let outgoing = random.chance(0.5) ? draw() : []
-        guard !voters.isEmpty else { return }
         let membership = Membership(voters: voters, outgoing: outgoing)
         let yes = Set(draw())
         func hasMajority(_ half: [NodeID]) -> Bool { half.isEmpty || half.filter(yes.contains).count * 2 > half.count }

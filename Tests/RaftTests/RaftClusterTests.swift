@@ -56,8 +56,8 @@ import Testing
     }
 
     /// Loss, repetition, delay, partitions, crashes between persisting and sending, compaction; all at once.
-    @Test(arguments: SimulatedCluster.seeds) func survivesEverything(seed: Int) throws {
-        var cluster = try SimulatedCluster(count: seed % 2 == 0 ? 3 : 5, seed: UInt64(seed))
+    @Test(arguments: SimulatedCluster.seeds) func survivesEverything(seed: UInt64) throws {
+        var cluster = try SimulatedCluster(count: seed % 2 == 0 ? 3 : 5, seed: seed)
         cluster.faults = .init(
             loss: 0.1,
             repetition: 0.1,
@@ -78,8 +78,8 @@ import Testing
     }
 
     /// The same, while members come and go, by ones and through joint memberships, and leadership is handed over.
-    @Test(arguments: SimulatedCluster.seeds) func survivesChangesOfMembership(seed: Int) throws {
-        var cluster = try SimulatedCluster(count: 3, spare: 2, seed: UInt64(seed))
+    @Test(arguments: SimulatedCluster.seeds) func survivesChangesOfMembership(seed: UInt64) throws {
+        var cluster = try SimulatedCluster(count: 3, spare: 2, seed: seed)
         cluster.faults = .init(
             loss: 0.05,
             repetition: 0.05,

@@ -1,5 +1,4 @@
 import Core
-import Foundation
 import Raft
 import TestSupport
 import Testing
@@ -36,12 +35,13 @@ struct SimulatedCluster {
         var membership: Membership
     }
 
-    /// The seeds to run: some, or from RAFT_SEED on as many as RAFT_SEEDS says. A failure names its seed.
-    static var seeds: ClosedRange<Int> {
-        let environment = ProcessInfo.processInfo.environment
-        let first = environment["RAFT_SEED"].flatMap { Int($0) } ?? 1
-        let count = environment["RAFT_SEEDS"].flatMap { Int($0) } ?? (LongTests.areWanted ? 400 : 50)
-        return first...(first + max(1, count) - 1)
+    /// Seeds that once found a bug.
+    private static let regressions: [UInt64] = [1_795_726_540]
+
+    /// The seeds to run: the usual ones, or RAFT_SEEDS of them from RAFT_SEED on. A failure names its seed.
+    static var seeds: [UInt64] {
+        LongTests.seeds(fromEnvironment: "RAFT") ?? LongTests.cases(1...400 as ClosedRange<UInt64>, few: 4)
+            + Self.regressions
     }
 
     var members: [NodeID: Member] = [:]

@@ -197,7 +197,7 @@ struct DecisionTests {
         #expect(counts == ["n1": 3, "n2": 3, "n3": 3])
     }
 
-    @Test func replicasOfOneOwnerArePutApart() {
+    @Test func replicasOfOneOwnerArePutApart() throws {
         let cluster = self.cluster([self.node("n1"), self.node("n2"), self.node("n3")])
         cluster.selectors.set(
             MetaV1.LabelSelector { $0.matchLabels = ["app": "web"] },
@@ -211,7 +211,8 @@ struct DecisionTests {
                     MetaV1.OwnerReference { ($0.kind, $0.name, $0.controller) = ("ReplicaSet", "web", true) }
                 ]
             }
-            guard case .node(let name) = self.decide(pod, cluster) else { return }
+            let decision = self.decide(pod, cluster)
+            let name = try #require(["n1", "n2", "n3"].first { decision == .node($0) }, "\(decision)")
             counts[name, default: 0] += 1
             cluster.place(ScheduledPod(pod), on: name, isAssumed: true)
         }

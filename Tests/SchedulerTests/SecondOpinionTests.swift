@@ -1,6 +1,7 @@
 import Core
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -9,7 +10,9 @@ import Wire
 /// Changes a cluster at random, and after each change holds the filters, with their memos and counts, against a
 /// version that looks at every node and pod anew.
 struct SecondOpinionTests {
-    @Test(arguments: 1...8 as ClosedRange<UInt64>) func filtersAgreeWithTheDocumentation(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases(1...8 as ClosedRange<UInt64>, few: 2)) func filtersAgreeWithTheDocumentation(
+        seed: UInt64
+    ) throws {
         var dice = Dice(random: SeededGenerator(seed: seed))
         var naive = NaiveCluster()
         let cluster = ClusterState()

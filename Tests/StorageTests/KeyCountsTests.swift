@@ -3,6 +3,7 @@ import Foundation
 import MVCC
 import Raft
 import Storage
+import TestSupport
 import Testing
 
 /// Counts by blocks against plain visits, on a state file whose keys come and go.
@@ -61,7 +62,7 @@ import Testing
         }
     }
 
-    @Test(arguments: 1...4) func agreesWithVisits(seed: Int) throws {
+    @Test(arguments: LongTests.cases(1...4)) func agreesWithVisits(seed: Int) throws {
         defer { try? FileManager.default.removeItem(atPath: self.path) }
         var random = SeededGenerator(seed: UInt64(seed))
         for keyMax in [2_000, 2_000, 200] { try self.changeAndCompare(keyMax, &random) }

@@ -1,6 +1,7 @@
 import Core
 import Raft
 import Storage
+import TestSupport
 import Testing
 
 @Suite struct WriteAheadLogTests {
@@ -99,7 +100,7 @@ import Testing
 
     /// Whatever a power cut leaves of the last write, all that was acknowledged is there, and nothing else but
     /// possibly the whole last group.
-    @Test(arguments: 1...200) func survivesPowerCuts(seed: Int) throws {
+    @Test(arguments: LongTests.cases(1...200, few: 50)) func survivesPowerCuts(seed: Int) throws {
         var random = SeededGenerator(seed: UInt64(seed))
         var acknowledged: [LogEntry] = []
         for _ in 0..<4 {

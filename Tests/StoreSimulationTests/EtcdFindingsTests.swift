@@ -1,5 +1,6 @@
 import MVCC
 import Raft
+import TestSupport
 import Testing
 
 @testable import Store
@@ -16,7 +17,7 @@ import Testing
 
     /// etcd #13766 (3.5.0 to 3.5.2): a crash under load left entries applied twice, for how far the state had come was
     /// written apart from what the entries changed.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...6 as ClosedRange<UInt64>))
     func crashesUnderLoadApplyNothingTwice(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.clients = 10
@@ -71,7 +72,7 @@ import Testing
     }
 
     /// etcd #15220 and #18089: a watch that is behind must be told that what it needs is compacted, or get all of it.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...6 as ClosedRange<UInt64>))
     func slowWatchesLoseNothingToCompaction(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.watchers = 12
@@ -114,7 +115,7 @@ import Testing
 
     /// Jepsen on etcd 3.4.3: a lock that stands on a lease is held by one at a time, as long as its holder hears that
     /// the lease lives. Who takes it over must find the time of the one before it over.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...6 as ClosedRange<UInt64>))
     func aLockOnALeaseIsHeldByOne(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.clients = 1
@@ -137,7 +138,7 @@ import Testing
     }
 
     /// From its start on a member has a checkpoint that nothing overwrites, though the next one is far away.
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...6 as ClosedRange<UInt64>))
     func aPowerCutSoonAfterAStartLosesNothing(seed: UInt64) throws {
         let simulation = try Simulation.quiet(1, seed: seed)
         defer { simulation.end() }
@@ -151,7 +152,7 @@ import Testing
     }
 
     /// A bit that turns in the log is found out, or does not matter: nobody ever sees anything wrong.
-    @Test(arguments: 1...8 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...8 as ClosedRange<UInt64>))
     func aBitThatTurnsIsFoundOut(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.members = 5

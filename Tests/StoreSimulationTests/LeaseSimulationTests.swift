@@ -1,4 +1,5 @@
 import MVCC
+import TestSupport
 import Testing
 
 @testable import Store
@@ -28,7 +29,7 @@ import Testing
     }
 
     /// etcd #15247: a leader that does not know yet that it was replaced revokes leases that its heir renewed.
-    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...5 as ClosedRange<UInt64>))
     func aReplacedLeaderRevokesNothing(seed: UInt64) throws {
         let simulation = try Simulation.quiet(seed: seed)
         defer { simulation.end() }
@@ -50,7 +51,7 @@ import Testing
     }
 
     /// A renewal that reaches a leader which was replaced must not be promised by its clocks.
-    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...5 as ClosedRange<UInt64>))
     func aReplacedLeaderRenewsNothing(seed: UInt64) throws {
         let simulation = try Simulation.quiet(seed: seed)
         defer { simulation.end() }
@@ -67,7 +68,7 @@ import Testing
 
     /// A renewal takes a checkpoint back for the next leader. What waits for the end of a transfer of leadership must
     /// not be handed to a leader that has gone on from the checkpoint already: nobody would keep what is answered.
-    @Test(arguments: 1...5 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(1...5 as ClosedRange<UInt64>))
     func aRenewalIsNotHandedToTheNextLeader(seed: UInt64) throws {
         let simulation = try Simulation.quiet(seed: seed) { $0.leaseCheckpointEvery = .milliseconds(500) }
         defer { simulation.end() }
@@ -97,7 +98,7 @@ import Testing
     }
 
     /// Lapse, renewal and revocation among faults of all kinds, with more of them than elsewhere.
-    @Test(arguments: 501...512 as ClosedRange<UInt64>)
+    @Test(arguments: LongTests.cases(501...512 as ClosedRange<UInt64>))
     func leasesKeepTheirTime(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.clients = 1

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Whether the simulation finds what it is there to find.
@@ -15,7 +16,8 @@ import Testing
     }
 
     /// Where more is done than to plant the bug, the rest alone does no harm: it is the bug that is found.
-    @Test(arguments: 1...3 as ClosedRange<UInt64>) func whatGoesWithABugDoesNoHarm(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases(1...3 as ClosedRange<UInt64>))
+    func whatGoesWithABugDoesNoHarm(seed: UInt64) throws {
         let replaced = try OldTermScenario.violation(seed: seed, isBug: false)
         #expect(replaced == nil)
         var plan = PlantedBug.losesLeaseCheckpoint.plan(seed: seed)

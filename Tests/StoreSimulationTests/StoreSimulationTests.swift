@@ -5,12 +5,15 @@ import Testing
 @testable import Store
 
 @Suite struct StoreSimulationTests {
-    /// The seeds to run: some, or from SIMULATION_SEED on as many as SIMULATION_SEEDS says.
-    static var seeds: ClosedRange<UInt64> {
-        let environment = ProcessInfo.processInfo.environment
-        let first = environment["SIMULATION_SEED"].flatMap { UInt64($0) } ?? 1
-        let count = environment["SIMULATION_SEEDS"].flatMap { UInt64($0) } ?? (LongTests.areWanted ? 400 : 50)
-        return first...(first + max(1, count) - 1)
+    /// Seeds that once found a bug.
+    private static let regressions: [UInt64] = [
+        1_795_718_304, 1_795_726_579, 1_795_727_200, 1_795_732_403, 1_795_732_955,
+    ]
+
+    /// The seeds to run: the usual ones, or SIMULATION_SEEDS of them from SIMULATION_SEED on.
+    static var seeds: [UInt64] {
+        LongTests.seeds(fromEnvironment: "SIMULATION") ?? LongTests.cases(1...400 as ClosedRange<UInt64>, few: 2)
+            + Self.regressions
     }
 
     /// How much of a failing run's trace is printed.
@@ -35,7 +38,8 @@ import Testing
     }
 
     /// A sole member, whose log's thread applies entries itself where nothing else is to be done.
-    @Test(arguments: 1...24 as ClosedRange<UInt64>) func aSoleMemberSurvivesEverything(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases(1...24 as ClosedRange<UInt64>))
+    func aSoleMemberSurvivesEverything(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.members = 1
         plan.changeEvery = nil
@@ -48,7 +52,8 @@ import Testing
     /// Power goes while members start, again and again.
     @Test func startsThatAreCutOffLoseNothing() throws {
         var cutOff = 0
-        for seed in 1...12 as ClosedRange<UInt64> {
+        let seeds = LongTests.cases(1...12 as ClosedRange<UInt64>, few: 2)
+        for seed in seeds {
             var plan = SimulationPlan(seed: seed)
             plan.changeEvery = nil
             plan.faults = [.powerCutAtStart, .powerCut]
@@ -57,11 +62,12 @@ import Testing
             #expect(outcome.violation == nil, "seed \(seed)")
             cutOff += outcome.counts["starts cut off", default: 0]
         }
-        #expect(cutOff > 12)
+        #expect(cutOff > seeds.count)
     }
 
     /// A state that is full refuses what adds to it, and takes it again once there is room.
-    @Test(arguments: 1...12 as ClosedRange<UInt64>) func aFullStateIsEmptiedAgain(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases(1...12 as ClosedRange<UInt64>))
+    func aFullStateIsEmptiedAgain(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.quotaBytes = 300 << 10
         plan.faults = [.kill, .powerCut, .partition, .transfer]
@@ -71,7 +77,8 @@ import Testing
     }
 
     /// A disk that is full takes nothing and loses nothing, and its member goes on once there is room.
-    @Test(arguments: 1...12 as ClosedRange<UInt64>) func aFullDiskIsWaitedFor(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases(1...12 as ClosedRange<UInt64>, few: 2))
+    func aFullDiskIsWaitedFor(seed: UInt64) throws {
         var plan = SimulationPlan(seed: seed)
         plan.members = seed.isMultiple(of: 2) ? 1 : 3
         plan.appliesInPlace = plan.members == 1
@@ -109,7 +116,8 @@ import Testing
     }
 
     /// Without it no failure could be looked at again.
-    @Test(arguments: [7, 37, 5075] as [UInt64]) func repeatsItself(seed: UInt64) throws {
+    @Test(arguments: LongTests.cases([7, 37, 5075] as [UInt64]))
+    func repeatsItself(seed: UInt64) throws {
         let first = try Simulation.run(seed: seed, plan: SimulationPlan(seed: seed), keepsTrace: true)
         let second = try Simulation.run(seed: seed, plan: SimulationPlan(seed: seed), keepsTrace: true)
         #expect(first.traceHash == second.traceHash)

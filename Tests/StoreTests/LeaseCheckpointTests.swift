@@ -65,7 +65,8 @@ import Wire
         try await withServedStore(configure: { $0.leaseCheckpointInterval = .milliseconds(100) }) { port, member in
             try await EtcdKind.withClient(of: port) { client in
                 _ = try await member.grantLease(id: 7, timeToLive: 1_000)
-                while try await Self.remaining(client, 7) > 997 { try await Self.settle(client, member) }
+                // The time to live is rounded down and its checkpoint up, so wait for one second more.
+                while try await Self.remaining(client, 7) > 996 { try await Self.settle(client, member) }
                 let saved = try await Etcdctl(endpoint: "127.0.0.1:\(port)").run("snapshot", "save", file)
                 #expect(saved.status == 0)
             }

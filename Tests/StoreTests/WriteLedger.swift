@@ -59,7 +59,9 @@ final class WriteLedger: Sendable {
         let client = try member.client()
         let page = try await client.list(start: [0], end: [0], limit: 0, revision: 0)
         let found = Dictionary(uniqueKeysWithValues: page.values.map { ($0.key, $0) })
-        for (key, revision) in self.state.withLock({ $0.acknowledged }) {
+        let acknowledged = self.state.withLock { $0.acknowledged }
+        #expect(!acknowledged.isEmpty)
+        for (key, revision) in acknowledged {
             #expect(found[key]?.modRevision == revision)
             #expect(found[key]?.value == key)
         }

@@ -48,6 +48,21 @@ enum SourceTree {
 
     static func isOfName(_ byte: UInt8) -> Bool { isalnum(Int32(byte)) != 0 || byte == UInt8(ascii: "_") }
 
+    /// Runs a program in the root of the repository, and returns what it wrote to both of its outputs.
+    static func run(_ program: String, _ arguments: [String]) throws -> (status: Int32, output: String) {
+        let process = Process()
+        let pipe = Pipe()
+        process.executableURL = URL(filePath: "/usr/bin/env")
+        process.arguments = [program] + arguments
+        process.currentDirectoryURL = Self.root
+        process.standardOutput = pipe
+        process.standardError = pipe
+        try process.run()
+        let output = pipe.fileHandleForReading.readDataToEndOfFile()
+        process.waitUntilExit()
+        return (process.terminationStatus, String(decoding: output, as: UTF8.self))
+    }
+
     private static func files(under folder: String) -> [File] {
         let base = Self.root.appending(path: folder)
         let paths = FileManager.default.enumerator(atPath: base.path)?.compactMap { $0 as? String } ?? []

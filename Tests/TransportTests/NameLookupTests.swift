@@ -35,7 +35,10 @@ struct NameLookupTests {
         try await TestServer.run { _, writer in
             try await writer.respond(status: 200, body: ByteBuffer(string: "here"))
         } _: { endpoint in
-            guard case .tcp(_, let port) = endpoint else { return }
+            guard case .tcp(_, let port) = endpoint else {
+                Issue.record("\(endpoint) is not a TCP endpoint")
+                return
+            }
             // More than there are event loops, and the same name twice.
             let loop = TransportLoops.shared.next()
             let stuck = (0..<8).map { lookups.addresses(of: "stuck\($0 / 2).example", on: loop) }

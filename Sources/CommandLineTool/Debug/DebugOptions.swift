@@ -112,8 +112,7 @@ struct DebugOptions: ParsableArguments {
             guard let mark = item.firstIndex(of: "=") else {
                 throw CommandError(
                     "invalid argument \"\(item)\" for \"--\(flag)\" flag: \(item) must be formatted as key=value\n"
-                        + "See 'mctl debug --help' for usage.",
-                    prefix: "Error: "
+                        + "See 'mctl debug --help' for usage."
                 )
             }
             return (String(item[..<mark]), String(item[item.index(after: mark)...]))

@@ -11,8 +11,7 @@ struct PodWaitOptions: ParsableArguments {
         guard let nanoseconds = DurationText.decode(self.podRunningTimeout) else {
             throw CommandError(
                 "invalid argument \"\(self.podRunningTimeout)\" for \"--pod-running-timeout\" flag: time: invalid "
-                    + "duration \"\(self.podRunningTimeout)\"\nSee 'mctl \(command) --help' for usage.",
-                prefix: "Error: "
+                    + "duration \"\(self.podRunningTimeout)\"\nSee 'mctl \(command) --help' for usage."
             )
         }
         guard nanoseconds > 0 else {

@@ -3,6 +3,8 @@ import Core
 import Identity
 import KubernetesAPI
 import NIOCore
+import Store
+import Synchronization
 import TestSupport
 import Testing
 import Transport
@@ -15,17 +17,32 @@ struct AggregationTests {
     /// Runs `body` with a server and one of flunders that it knows of.
     private func run(
         isAggregated: Bool = false,
+        store: MemoryStore = MemoryStore(),
         _ body: (TestServer, FlunderServer) async throws -> Void
     ) async throws {
         let proxy = try FrontProxy()
         try await FlunderServer.run(proxyAuthority: proxy.authority, isAggregated: isAggregated) { flunders in
-            try await TestServer.run {
+            try await TestServer.run(store: store) {
                 proxy.configure(&$0)
             } _: { server in
                 try await server.register(flunders)
                 try await server.availability(Self.name, is: "True Passed all checks passed")
                 try await body(server, flunders)
             }
+        }
+    }
+
+    /// A client that has read the condition does not have to wait until the server's own watch has delivered it.
+    @Test func anAvailableServiceIsRoutedAndDiscoveredAtOnce() async throws {
+        let store = MemoryStore()
+        let key = Array("/registry/apiregistration.k8s.io/apiservices/\(Self.name)".utf8)
+        store.state.withLock { $0.laggingKey = key }
+        try await self.run(store: store) { server, _ in
+            try #require(try await store.get(key, revision: 0).value != nil)
+            let form = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
+            let groups = try await server.send("GET", "/apis", headers: ["accept": form])
+            #expect(groups.text.contains(#""resource":"flunders""#))
+            #expect(try await server.send("GET", FlunderServer.flunders).status == 200)
         }
     }
 
@@ -172,7 +189,7 @@ struct AggregationTests {
         }
     }
 
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func kubectlSeesOneAPI() async throws {
         try await self.run { server, _ in
             try await Kubectl.run(server) { kubectl in

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
-/// The real kubectl on custom resources. Skipped, and said so, where there is none.
+/// The real kubectl on custom resources.
 struct CustomResourceKubectlTests {
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func worksAsOnAnyKind() async throws {
         try await TestServer.run { server in
             try await Kubectl.run(server) { kubectl in

@@ -1,12 +1,10 @@
 import Core
 import Foundation
 import Identity
+import TestSupport
 
 /// The real kubectl as the administrator of a test's server.
 struct Kubectl {
-    static let path = "/usr/bin/kubectl"
-    static var isThere: Bool { FileManager.default.isExecutableFile(atPath: Self.path) }
-
     /// A manifest to try things with.
     static let deployment = """
         apiVersion: apps/v1
@@ -26,7 +24,7 @@ struct Kubectl {
     /// Runs `body` with a kubeconfig that lives as long.
     static func run(
         _ server: TestServer,
-        path: String = Self.path,
+        path: String = TestTools.kubectl,
         _ body: (Kubectl) async throws -> Void
     ) async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "martlet-\(server.port)")

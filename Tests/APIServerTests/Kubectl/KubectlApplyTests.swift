@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
-/// Server-side apply by the real kubectl. Skipped, and said so, where there is none.
+/// Server-side apply by the real kubectl.
 struct KubectlApplyTests {
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func appliesOnTheServersSide() async throws {
         try await TestServer.run { server in
             try await Kubectl.run(server) { kubectl in
@@ -31,7 +32,7 @@ struct KubectlApplyTests {
         }
     }
 
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func takesOverFromTheClientsSide() async throws {
         try await TestServer.run { server in
             try await Kubectl.run(server) { kubectl in

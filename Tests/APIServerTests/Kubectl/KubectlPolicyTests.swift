@@ -3,7 +3,7 @@ import KubernetesAPI
 import TestSupport
 import Testing
 
-/// Policies as somebody with the real kubectl meets them. Skipped, and said so, where there is none.
+/// Policies as somebody with the real kubectl meets them.
 struct KubectlPolicyTests {
     private static let policy = """
         apiVersion: admissionregistration.k8s.io/v1
@@ -27,7 +27,7 @@ struct KubectlPolicyTests {
         spec: {policyName: replicas, validationActions: [Deny]}
         """
 
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func policiesRefuse() async throws {
         try await TestServer.run { server in
             try await Kubectl.run(server) { kubectl in try await Self.check(kubectl) }

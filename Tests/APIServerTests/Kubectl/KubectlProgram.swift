@@ -1,10 +1,8 @@
 import Foundation
-import Testing
+import TestSupport
 
 /// A kubectl of this machine.
 struct KubectlProgram: Sendable {
-    /// Versions that users have, and that the server is held to.
-    static let wanted = [20] + Array(27...33)
     /// Beside the directories of PATH.
     private static let directories = [
         "/usr/bin", "/usr/local/bin", "/usr/lib/google-cloud-sdk/bin", "/opt/google-cloud-sdk/bin", "/snap/bin",
@@ -14,11 +12,11 @@ struct KubectlProgram: Sendable {
     let path: String
 
     /// Every program that is called kubectl, or kubectl and a version; plugins, which have a dash, are others.
-    static let all: [KubectlProgram] = {
+    private static let all: [KubectlProgram] = {
         let files = FileManager.default
         let search = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)
         var paths: Set<String> = []
-        for directory in search + Self.directories {
+        for directory in [TestTools.programs] + search + Self.directories {
             for name in (try? files.contentsOfDirectory(atPath: directory)) ?? [] {
                 guard name.wholeMatch(of: /kubectl[.0-9v]*/) != nil else { continue }
                 let path = URL(filePath: directory).appending(path: name).resolvingSymlinksInPath().path
@@ -35,12 +33,12 @@ struct KubectlProgram: Sendable {
         return version.firstMatch(of: /"gitVersion": "v1\.([0-9]+)/).flatMap { Int($0.1) }
     }
 
-    /// The program of a Debian package, unpacked below a folder; nil where no archive offers it.
-    static func ofDebian(in folder: URL) async throws -> KubectlProgram? {
-        let (shell, path) = ("/bin/sh", folder.appending(path: "usr/bin/kubectl").path)
-        let script =
-            "cd '\(folder.path)' && timeout 30 apt-get download -qq kubernetes-client && dpkg-deb -x *.deb ."
-        _ = try? await Program.run(shell, ["-c", script])
-        return Program.isThere(path) ? KubectlProgram(path: path) : nil
+    /// One program for each minor version that this machine has.
+    static func byMinor() async throws -> [Int: KubectlProgram] {
+        var found: [Int: KubectlProgram] = [:]
+        for program in Self.all {
+            if let minor = try await program.minor() { found[minor] = program }
+        }
+        return found
     }
 }

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
-/// The real kubectl against the server. Skipped, and said so, where there is none.
+/// The real kubectl against the server.
 struct KubectlTests {
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func worksAsAgainstAnyCluster() async throws {
         try await TestServer.run { server in
             try await Kubectl.run(server) { kubectl in

@@ -12,30 +12,20 @@ import Transport
 struct KubectlVersionTests {
     private static let sessions = KubectlSession.read(KubectlSessions.writing + "\n" + KubectlSessions.reading)
 
-    /// The oldest and the newest of this machine; `make test-long` tries those between them as well.
-    @Test func eachDoesItsWork() async throws {
-        var found: [Int: KubectlProgram] = [:]
-        for program in KubectlProgram.all {
-            if let minor = try await program.minor() { found[minor] = program }
-        }
-        for minor in KubectlProgram.wanted.dropFirst() where found[minor] == nil {
-            Issue.record("kubectl 1.\(minor) is not tried: no program of PATH is one", severity: .warning)
-        }
-        let ends = [found.keys.min(), found.keys.max()]
-        for (minor, program) in found where LongTests.areWanted || ends.contains(minor) {
-            try await Self.run(program, minor)
-        }
+    @Test(.needs(TestTools.debianKubectl)) func debiansDoesItsWork() async throws {
+        let program = KubectlProgram(path: TestTools.debianKubectl)
+        try await Self.run(program, try #require(try await program.minor()))
     }
 
-    @Test func debiansDoesItsWork() async throws {
-        let folder = FileManager.default.temporaryDirectory.appending(path: "martlet-kubectl-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(at: folder) }
-        guard let program = try await KubectlProgram.ofDebian(in: folder), let minor = try await program.minor() else {
-            Issue.record("Debian's kubectl is not tried: no archive offers kubernetes-client", severity: .warning)
-            return
-        }
+    @Test(.needs(TestTools.kubectl)) func theNewestDoesItsWork() async throws {
+        let (minor, program) = try #require(try await KubectlProgram.byMinor().max { $0.key < $1.key })
         try await Self.run(program, minor)
+    }
+
+    @Test(.long, .needs(TestTools.kubectl)) func everyVersionOnThisMachineDoesItsWork() async throws {
+        let programs = try await KubectlProgram.byMinor()
+        try #require(!programs.isEmpty)
+        for (minor, program) in programs { try await Self.run(program, minor) }
     }
 
     private static func run(_ program: KubectlProgram, _ minor: Int) async throws {

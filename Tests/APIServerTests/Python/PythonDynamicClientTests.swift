@@ -1,15 +1,16 @@
+import TestSupport
 import Testing
 
 /// What a Python program sees of the server through the dynamic client of PyPI's `kubernetes`.
 struct PythonDynamicClientTests {
-    @Test(.pythonKubernetes) func builtInResourcesAreWritten() async throws {
+    @Test(.needs(TestTools.python)) func builtInResourcesAreWritten() async throws {
         try await TestServer.run { server in
             let output = try await PythonKubernetes.output(of: Self.start + Self.builtIn, on: server)
             #expect(output == Self.builtInAnswers)
         }
     }
 
-    @Test(.pythonKubernetes) func customResourcesAreWritten() async throws {
+    @Test(.needs(TestTools.python)) func customResourcesAreWritten() async throws {
         try await TestServer.run { server in
             let output = try await PythonKubernetes.output(of: Self.start + Self.custom, on: server)
             #expect(output == Self.customAnswers)

@@ -1,15 +1,16 @@
+import TestSupport
 import Testing
 
 /// What a Python program is told when something is wrong, and what becomes of the manifests it creates.
 struct PythonErrorTests {
-    @Test(.pythonKubernetes) func manifestsAreCreated() async throws {
+    @Test(.needs(TestTools.python)) func manifestsAreCreated() async throws {
         try await TestServer.run { server in
             let output = try await PythonKubernetes.output(of: Self.manifests, on: server)
             #expect(output == Self.manifestAnswers)
         }
     }
 
-    @Test(.pythonKubernetes) func errorsHaveStatusReasonAndBody() async throws {
+    @Test(.needs(TestTools.python)) func errorsHaveStatusReasonAndBody() async throws {
         try await TestServer.run { server in
             let output = try await PythonKubernetes.output(of: Self.errors, on: server)
             #expect(output == Self.errorAnswers)

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 /// What a Python program sees of changes, through `watch` and `leaderelection` of PyPI's `kubernetes`.
 struct PythonWatchTests {
-    @Test(.pythonKubernetes) func watchesGoOnAndExpire() async throws {
+    @Test(.needs(TestTools.python)) func watchesGoOnAndExpire() async throws {
         try await TestServer.run { server in
             // What the program asks for must be gone from the store when it starts.
             for name in ["x", "y"] {
@@ -82,7 +83,7 @@ struct PythonWatchTests {
 
         """##
 
-    @Test(.pythonKubernetes) func leadersAreElected() async throws {
+    @Test(.needs(TestTools.python)) func leadersAreElected() async throws {
         try await TestServer.run { server in
             let output = try await PythonKubernetes.output(of: Self.election, on: server)
             #expect(output.split(separator: "\n") == Self.electionAnswers)

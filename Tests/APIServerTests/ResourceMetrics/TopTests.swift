@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `top` of the real kubectl, and of mctl, which prints the same.
@@ -72,7 +73,7 @@ struct TopTests {
     private static let mctl = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().appending(path: ".build/debug/mctl").path
 
-    @Test(.enabled(if: Kubectl.isThere, "there is no /usr/bin/kubectl"))
+    @Test(.needs(TestTools.kubectl))
     func printsWhatIsUsed() async throws {
         try await FakeKubelet.run { server in
             try await FakeUsage.fill(server)

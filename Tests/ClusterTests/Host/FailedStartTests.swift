@@ -1,7 +1,7 @@
 import Testing
 
 /// What `martlet up` and `martlet reset` say and do on machines where something is in the way. No cluster runs.
-@Suite(.enabled(if: IsolatedMachine.obstacle == nil))
+@Suite(.isolatedMachine)
 struct FailedStartTests {
     @Test func whatIsInTheWayIsNamed() throws {
         let output = try IsolatedMachine.run(

@@ -1,7 +1,7 @@
 import Testing
 
 /// A cluster whose disk fills up, or that lacks at a later start what it had at the first.
-@Suite(.serialized, .enabled(if: IsolatedMachine.hasKubectl))
+@Suite(.serialized, .isolatedMachine)
 struct LostRoomTests {
     /// The store's disk: that of pods and images is the kubelet's to look after.
     @Test func aFullDiskIsToldAndHealsByItself() throws {

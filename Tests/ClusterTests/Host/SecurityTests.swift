@@ -1,7 +1,7 @@
 import Testing
 
 /// A fresh `martlet up` as an auditor sees it. All points are looked at on one cluster.
-@Suite(.enabled(if: IsolatedMachine.hasKubectl))
+@Suite(.isolatedMachine)
 struct SecurityTests {
     /// What is wrong, by point.
     private static let findings = Result { () throws -> [String: String] in

@@ -2,7 +2,7 @@ import Testing
 
 /// `martlet stop`, with a `martlet` that lies alone and brings its shim.
 struct StopTests {
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func podsOutliveTheControlPlaneUnlessAllAreStopped() throws {
+    @Test(.isolatedMachine) func podsOutliveTheControlPlaneUnlessAllAreStopped() throws {
         let output = try IsolatedMachine.run(
             """
             shim=${M%martlet}containerd-shim-martlet-v1; mkdir $D/bin

@@ -17,7 +17,7 @@ struct BalancerClusterTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func oneNodeServesAtItsOwnAddressAndAtAPools() throws {
+    @Test(.isolatedMachine) func oneNodeServesAtItsOwnAddressAndAtAPools() throws {
         let output = try IsolatedMachine.run(
             Self.functions + #"""
                 hostname one; unshare -n sleep 900 >/dev/null 2>&1 & client=$!; outside="nsenter -n -t $client"
@@ -95,7 +95,7 @@ struct BalancerClusterTests {
         try IsolatedMachine.run("vip=\(address)\n" + Self.functions + Self.cluster + script)
     }
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func anAddressMovesWhileTheAPIServerIsAway() throws {
+    @Test(.isolatedMachine, .long) func anAddressMovesWhileTheAPIServerIsAway() throws {
         let output = try Self.run(
             at: "fd00:172:30::c8",
             #"""
@@ -119,7 +119,8 @@ struct BalancerClusterTests {
     }
 
     @Test(
-        .enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted),
+        .isolatedMachine,
+        .long,
         arguments: ["172.30.0.200", "fd00:172:30::c8"]
     )
     func failoverTakesUnderTwoSeconds(address: String) throws {

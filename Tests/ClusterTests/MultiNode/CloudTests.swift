@@ -87,7 +87,7 @@ struct CloudTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesRoutesAndLoadBalancers() throws {
+    @Test(.isolatedMachine) func nodesRoutesAndLoadBalancers() throws {
         let taint = "node.cloudprovider.kubernetes.io/uninitialized"
         KubectlScript.compare(
             try IsolatedMachine.run(Self.start + Self.serving + Self.failing),

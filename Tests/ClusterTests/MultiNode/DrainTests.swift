@@ -4,7 +4,7 @@ import Testing
 /// `kubectl drain` on a cluster of `martlet up --nodes`.
 struct DrainTests {
     /// Four pods on one node need two seconds each to become ready, and three of them must be so at any time.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl && LongTests.areWanted)) func drainEndsWithinTheBudget() throws {
+    @Test(.isolatedMachine, .long) func drainEndsWithinTheBudget() throws {
         let output = try IsolatedMachine.run(
             #"""
             $M up $F --nodes 2 --sample > $D/up 2>&1 || { cat $D/up; exit; }

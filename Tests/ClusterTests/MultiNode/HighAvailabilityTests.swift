@@ -4,8 +4,6 @@ import Testing
 
 /// Clusters of `martlet up --nodes` that lose control planes, change their program and their keys, and are restored.
 struct HighAvailabilityTests {
-    private static let canRun =
-        IsolatedMachine.hasKubectl && ["jq", "etcdctl", "pgrep"].allSatisfy(IsolatedMachine.has)
     private static let unharmed = "lost 0, stale 0, unwatched 0, watched twice 0"
 
     private static func run(_ script: String) throws -> [String: String] {
@@ -20,8 +18,10 @@ struct HighAvailabilityTests {
         return try IsolatedMachine.run(prelude + script)
     }
 
-    /// Each fault hits the store's leader, which holds the virtual IP; in the long form each control plane in turn.
-    @Test(.enabled(if: Self.canRun)) func controlPlanesFailUnderLoad() throws {
+    /// The store's leader, which holds the virtual IP, is killed. The long form kills, pauses and cuts off each control
+    /// plane in turn.
+    @Test(.isolatedMachine, .needs("/usr/bin/jq", "/usr/bin/etcdctl", "/usr/bin/pgrep"))
+    func controlPlanesFailUnderLoad() throws {
         let victims = LongTests.areWanted ? "node-1 node-2 node-3" : "$(eventually leader)"
         let output = try Self.run(
             #"""
@@ -34,7 +34,7 @@ struct HighAvailabilityTests {
                 node exec node-4 -- kubectl --kubeconfig $D/data/nodes/node-4/pki/kubelet.conf --request-timeout 2s \
                     get node node-4 -o name
             }
-            for fault in kill pause cut; do
+            for fault in \#(LongTests.areWanted ? "kill pause cut" : "kill"); do
                 for victim in \#(victims); do
                     fault_$fault $victim; writes_go_on
                     until_true worker || echo "the worker is cut off by $fault of $victim"
@@ -83,7 +83,7 @@ struct HighAvailabilityTests {
             "recovered": """
             may need it for their quorum
             node-1 becomes the store's only member. This loses:
-              the members node-2, which must stay off until `martlet reset` has run on them
+              the members node-2, which must stay off until `martlet join` has added them anew
             To have their pods replaced now: kubectl delete node node-2
             node-1 voter
             configmap/last
@@ -93,7 +93,8 @@ struct HighAvailabilityTests {
         KubectlScript.compare(output, expected)
     }
 
-    @Test(.enabled(if: Self.canRun)) func upgradesKeepPodsAndBackupsBringAllBack() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/jq", "/usr/bin/etcdctl", "/usr/bin/pgrep"))
+    func upgradesKeepPodsAndBackupsBringAllBack() throws {
         let output = try Self.run(
             #"""
             $M up $F --detach --sample >/dev/null; k create secret generic key --from-literal=a=b >/dev/null
@@ -104,6 +105,7 @@ struct HighAvailabilityTests {
             echo "== upgraded"
             $D/new/martlet upgrade apply --data-dir $D/data > $D/upgrade 2>&1 || cat $D/upgrade
             writes_go_on; runs | sed "s,$D,,"
+            echo "== same"; $M upgrade plan --data-dir $D/data | tail -n 1 | cut -d : -f 1
             echo "== refused"
             fake 34; $M upgrade apply $D/fake --data-dir $D/data 2>&1 | tail -n 1
             echo "== rolled back"
@@ -128,6 +130,7 @@ struct HighAvailabilityTests {
         )
         let expected = [
             "upgraded": "/new/martlet",
+            "same": "This node runs that version already",
             "refused": "  - v1.32 to v1.34 skips a minor version: go through each in turn",
             "rolled back": "the upgrade was rolled back\n/data/before-upgrade/martlet",
             "load": Self.unharmed,
@@ -138,7 +141,8 @@ struct HighAvailabilityTests {
         KubectlScript.compare(output, expected)
     }
 
-    @Test(.enabled(if: Self.canRun && LongTests.areWanted)) func keysAreRotatedOnAllNodes() throws {
+    @Test(.isolatedMachine, .needs("/usr/bin/jq", "/usr/bin/etcdctl", "/usr/bin/pgrep"), .long)
+    func keysAreRotatedOnAllNodes() throws {
         let output = try Self.run(
             #"""
             $M up $F --nodes 4 --control-planes 3 --sample > $D/up 2>&1 || { cat $D/up; exit; }
@@ -151,6 +155,12 @@ struct HighAvailabilityTests {
             done
             echo "== stages"
             for name in node-1 node-2 node-3; do at $name certs rotate-ca | cut -d : -f 1; done
+            echo "== store"; cp -a $D/data/nodes/node-1/pki/etcd $D/former
+            for name in node-3 node-2 node-1; do at $name certs rotate-store-ca | cut -d : -f 1; done
+            eventually members_at node-2 | wc -l
+            etcdctl --cacert $D/data/nodes/node-1/pki/etcd/ca.crt --cert $D/former/client.crt \
+                --key $D/former/client.key --endpoints https://$(address_of node-1):2379 member list &>/dev/null ||
+                echo refused
             echo "== rotated"
             $M up $F >/dev/null
             for pod in $(k get pods -o name); do eventually kubectl exec $pod -- echo reached; done
@@ -161,6 +171,7 @@ struct HighAvailabilityTests {
         let expected = [
             "secrets": "1\n3 3\nYg==\nYg==\nYg==",
             "stages": "Stage 1 of 3\nStage 2 of 3\nStage 3 of 3",
+            "store": "Stage 1 of 3\nStage 2 of 3\nStage 3 of 3\n3\nrefused",
             "rotated": "reached\nreached\nreached\nsame\n1",
         ]
         KubectlScript.compare(output, expected)

@@ -1,4 +1,5 @@
 import Core
+import TestSupport
 import Testing
 
 @testable import Bootstrap
@@ -36,11 +37,18 @@ struct MultiNodeTests {
         refusal at near ${join%:*}:0000
         refusal at near $join --token abcdef.0123456789abcdef
         refusal at near $join --node-name first
+        refusal at near $join --node-name kubernetes
         ls $D | grep -c near
+        echo "== taken"
+        # This Node is not Ready, like one whose certificate has expired: only a token for its name can take it over.
+        kubectl create -f - >/dev/null <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "near"}}'
+        at near $join | grep ^Error | grep -o 'The node near exists'
+        declare -A joins=([far]=$join)
+        joins[near]=$($M token create --node-name near --print-join-command --kubeconfig $KUBECONFIG | cut -c 9-)
         echo "== joined"
         $M up $F --detach --sample >/dev/null
         for name in near far; do
-            mkdir $D/$name; cp -a $D/data/images $D/$name; at $name $join > $D/joined || cat $D/joined
+            mkdir -p $D/$name; cp -a $D/data/images $D/$name; at $name ${joins[$name]} > $D/joined || cat $D/joined
         done
         k get nodes --no-headers | awk '{ print $1, $2, $3 }'
         echo "== tokens"
@@ -73,6 +81,8 @@ struct MultiNodeTests {
         eventually k exec far -- hostname
         echo "== restarted"
         at near stop >/dev/null; at near up --detach | grep -o '^Starting.*'
+        # With the certificate that it has, a node joins again by any token.
+        at far stop >/dev/null; at far $join > $D/joined || cat $D/joined
         eventually fetch near far
         k get pods near far -o jsonpath='{..restartCount}'; echo
         echo "== reset"
@@ -82,7 +92,7 @@ struct MultiNodeTests {
 
         """#
 
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinAndReachEachOthersPods() throws {
+    @Test(.isolatedMachine) func nodesJoinAndReachEachOthersPods() throws {
         let output = try IsolatedMachine.run(Self.hosts + Self.joining + Self.serving)
         let routes = "10.244.1.0/24 192.0.2.2 up0\n10.244.2.0/24 10.244.2.0 mtunne"
         let expected = [
@@ -91,8 +101,10 @@ struct MultiNodeTests {
             the CA of 192.0.2.1:6443 matches no --discovery-token-ca-cert-hash
             the token abcdef is wrong, expired or deleted
             a Ready node has the name first
+            kubernetes belongs to the API server, so no node may have it
             0
             """,
+            "taken": "The node near exists",
             "joined": "far Ready <none>\nfirst Ready control-plane\nnear Ready <none>",
             "tokens": """
             abcdef.0123456789abcdef
@@ -115,7 +127,9 @@ struct MultiNodeTests {
     }
 
     /// The command is killed as it reports each step; the cluster goes on writing, and the same command ends the join.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func anInterruptedJoinIsRepeated() throws {
+    @Test(.isolatedMachine) func anInterruptedJoinIsRepeated() throws {
+        let worker = LongTests.cases(["'TLS bootstrap'", "discovery", "'pod CIDR'"])
+        let controlPlane = LongTests.cases(["'store member'", "discovery", "quorum"])
         let output = try IsolatedMachine.run(
             Self.hosts + #"""
                 $M init $F --upload-certs > $D/init 2>&1 || cat $D/init
@@ -136,16 +150,16 @@ struct MultiNodeTests {
                     done
                     k get nodes -o name; ls $D | grep -c near
                 }
-                try worker tail discovery 'TLS bootstrap' 'pod CIDR'
-                try 'control plane' head discovery 'store member' quorum
+                try worker tail \#(worker.joined(separator: " "))
+                try 'control plane' head \#(controlPlane.joined(separator: " "))
                 """#
         )
-        let expected = String(repeating: "Ready Ready\n", count: 3) + "node/first\n0"
+        let expected = String(repeating: "Ready Ready\n", count: worker.count) + "node/first\n0"
         KubectlScript.compare(output, ["worker": expected, "control plane": expected])
     }
 
     /// The node's process is held back before it has run a line of its own, and the command that started it is killed.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func aNodeThatIsStartingCountsAsRunning() throws {
+    @Test(.isolatedMachine) func aNodeThatIsStartingCountsAsRunning() throws {
         let output = try IsolatedMachine.run(
             #"""
             $M up --detach $F >/dev/null & command=$!
@@ -160,7 +174,7 @@ struct MultiNodeTests {
         KubectlScript.compare(output, ["lock": "held", "again": again])
     }
 
-    @Test(.enabled(if: IsolatedMachine.obstacle == nil)) func anotherBuildSaysThatItIsNotTheOneThatRuns() throws {
+    @Test(.isolatedMachine) func anotherBuildSaysThatItIsNotTheOneThatRuns() throws {
         let output = try IsolatedMachine.run(
             """
             $M up --detach $F >/dev/null; cp $M $D/other
@@ -172,7 +186,7 @@ struct MultiNodeTests {
     }
 
     /// Such a node does not wait for its pod CIDR, which must not count as a change when it comes.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl)) func nodesJoinWithoutAPodNetwork() throws {
+    @Test(.isolatedMachine) func nodesJoinWithoutAPodNetwork() throws {
         let output = try IsolatedMachine.run(
             Self.hosts + #"""
                 [ ! -d /etc/cni ] || mount -t tmpfs none /etc/cni
@@ -196,7 +210,7 @@ struct MultiNodeTests {
     }
 
     /// With wireguard-go in the kernel's place, which not every machine has.
-    @Test(.enabled(if: IsolatedMachine.hasKubectl && ["wg", "wireguard-go"].allSatisfy(IsolatedMachine.has)))
+    @Test(.isolatedMachine, .needs("/usr/bin/wg", "/usr/bin/wireguard-go"))
     func thePodNetworkIsEncrypted() throws {
         let range = try #require(CIDR("10.244.0.0/16"))
         let tunnels = ["first", "near"].map { name in

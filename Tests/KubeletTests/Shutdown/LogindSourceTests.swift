@@ -34,7 +34,7 @@ struct LogindSourceTests {
     }
 
     /// A bus, a stand-in for systemd-inhibit that notes when it begins and ends, and busctl itself.
-    @Test(.enabled(if: isPossible, "needs busctl and dbus-daemon"))
+    @Test(.enabled(if: isPossible, "needs systemd's busctl and dbus-daemon"))
     func aShutdownIsHeardAndHeldUp() async throws {
         let scratch = "/tmp/martlet-logind-\(UInt64.random(in: 0...UInt64.max))"
         try Files.makeDirectories(scratch)

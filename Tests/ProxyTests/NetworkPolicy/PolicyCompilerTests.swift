@@ -159,7 +159,12 @@ struct PolicyCompilerTests {
 
     /// 50 namespaces of 10 workloads with 10 replicas, 110 of which are on this node, each of another workload. Every
     /// workload has a policy in both directions, and every namespace a default denial. Prints the times.
-    @Test(.enabled(if: getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft")))
+    @Test(
+        .enabled(
+            if: getuid() == 0 && FileManager.default.isExecutableFile(atPath: "/usr/sbin/nft"),
+            "needs root and nft"
+        )
+    )
     mutating func fiveThousandPodsFitOneTransaction() async throws {
         try self.addLargeCluster()
         // No link has this name, so that no packet of the machine meets the rules.

@@ -3,6 +3,7 @@ import Foundation
 import KubernetesAPI
 import KubernetesClient
 import Proxy
+import TestSupport
 import Testing
 
 /// The compiled rules in a real kernel: every party tries every other at five ports, under each case in turn. Each
@@ -38,7 +39,7 @@ struct PolicyMatrixTests {
         func each(_ text: String) -> [String] { self.families.map { self.translated(text, to: $0) } }
     }
 
-    private static let layouts = [(1, [IPFamily.ipv4]), (2, [.ipv4]), (2, [.ipv6]), (1, [.ipv6, .ipv4])].map(
+    private static let layouts = [(2, [IPFamily.ipv4]), (1, [.ipv6, .ipv4]), (1, [.ipv4]), (2, [.ipv6])].map(
         Layout.init
     )
 
@@ -46,7 +47,7 @@ struct PolicyMatrixTests {
     private static let isPossible =
         getuid() == 0 && ["/usr/sbin/nft", "/usr/bin/python3"].allSatisfy(FileManager.default.isExecutableFile)
 
-    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: layouts)
+    @Test(.enabled(if: isPossible, "needs root, nft and python3"), arguments: LongTests.cases(layouts, few: 2))
     func onlyWhatPoliciesAllowGetsThrough(in layout: Layout) throws {
         let ranges = layout.nodeCount == 1 ? ["10.244.0.0/23"] : ["10.244.0.0/24", "10.244.1.0/24"]
         let nodes = ranges.enumerated().map { index, range in

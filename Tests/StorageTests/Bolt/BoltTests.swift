@@ -1,6 +1,7 @@
 import Core
 import Foundation
 import Storage
+import TestSupport
 import Testing
 
 /// The bbolt writer against the reader, and the reader against damage.
@@ -68,7 +69,7 @@ import Testing
         }
     }
 
-    @Test(arguments: 1...30) func readsWhatItWrote(seed: Int) throws {
+    @Test(arguments: LongTests.cases(1...30, few: 8)) func readsWhatItWrote(seed: Int) throws {
         var random = SeededGenerator(seed: UInt64(seed))
         let buckets = self.makeBuckets(&random)
         self.expectEqual(try self.read(self.write(buckets)), buckets)
@@ -131,7 +132,7 @@ import Testing
     }
 
     /// Whatever is flipped or cut: it is read, or it is refused with the page named, and never a crash.
-    @Test(arguments: 1...20) func survivesDamage(seed: Int) throws {
+    @Test(arguments: LongTests.cases(1...20, few: 5)) func survivesDamage(seed: Int) throws {
         var random = SeededGenerator(seed: UInt64(1_000 + seed))
         let bytes = try self.write(self.makeBuckets(&random))
         for _ in 0..<15 {

@@ -19,10 +19,9 @@ import Testing
                 // The lease lapses by the member's own doing.
                 clock.advance(by: .seconds(61))
                 _ = try await member.put(Array("other".utf8), [2])
-                for try await batch in watch {
-                    #expect(batch.events.map(\.kind) == [.delete])
-                    break
-                }
+                var batches = watch.makeAsyncIterator()
+                let batch = try await batches.next()
+                #expect(batch?.events.map(\.kind) == [.delete])
                 try await member.compact(at: 3)
             }
         }

@@ -144,7 +144,7 @@ struct EtcdctlComparisonTests {
     }
 
     /// etcd's own measures of a cluster that is quick and small enough, which take more than a minute.
-    @Test(.enabled(if: LongTests.areWanted, "make test-long runs it")) func passesEtcdctlsOwnChecks() async throws {
+    @Test(.long) func passesEtcdctlsOwnChecks() async throws {
         try await StoreCluster(3).running { cluster in
             let check = try await cluster.etcdctl().run("check", "perf", "--load=s")
             #expect(check.text.contains("PASS: Throughput is"), "\(check.text)\(check.errors)")

@@ -12,10 +12,10 @@ import Testing
 struct StoreFaultTests {
     /// How the leader is taken from the others.
     enum Fault: CaseIterable, Sendable {
-        case killed, paused, deaf, deafUnawares
+        case killed, deafUnawares, paused, deaf
     }
 
-    @Test(arguments: Fault.allCases)
+    @Test(arguments: LongTests.cases(Fault.allCases, few: 2))
     func aLeaderThatIsLostIsReplacedAndComesBack(_ fault: Fault) async throws {
         try await Self.withClients { cluster, ledger in
             let leader = try await cluster.leader()

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// What a Python program sees of three members of ours and of three of etcd, through PyPI's `etcd3`.
@@ -6,7 +7,7 @@ import Testing
     .enabled(if: StoreKind.hasEtcd, "etcd is not installed at \(StoreKind.etcdPath)")
 )
 struct PythonClientTests {
-    @Test(.enabled("PyPI's etcd3 can not be installed: is PyPI reachable?") { try await PythonClient.prepare() })
+    @Test(.needs(TestTools.python))
     func seesTheSameOfBoth() async throws {
         let etcd = try await EtcdCluster()
         var theirs = ""

@@ -1,5 +1,6 @@
 import Foundation
 import Store
+import TestSupport
 import Testing
 import Transport
 
@@ -196,13 +197,14 @@ struct EtcdSnapshotTests {
         )
     }
 
-    @Test func carriesFiftyThousandKeysWhileWritesGoOn() async throws {
+    @Test func carriesThousandsOfKeysWhileWritesGoOn() async throws {
+        let keysPerWorker = LongTests.areWanted ? 1_000 : 100
         let directory = try TemporaryDirectory()
         try await withServedStore { port, member in
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for worker in 0..<50 {
                     group.addTask {
-                        for number in 0..<1_000 {
+                        for number in 0..<keysPerWorker {
                             let key = Array("/registry/events/\(worker)/\(number)".utf8)
                             _ = try await member.put(key, key + key, expectedModRevision: nil, lease: 0)
                         }
@@ -215,7 +217,7 @@ struct EtcdSnapshotTests {
             let saved = try await withThrowingTaskGroup(of: Int32.self) { group in
                 group.addTask { try await Etcdctl(endpoint: "127.0.0.1:\(port)").run("snapshot", "save", file).status }
                 group.addTask {
-                    for _ in 0..<2_000 {
+                    for _ in 0..<2 * keysPerWorker {
                         _ = try await member.put([0x7A], [1], expectedModRevision: nil, lease: 0)
                     }
                     return 0
@@ -241,7 +243,7 @@ struct EtcdSnapshotTests {
                         #expect(current == status.revision)
                         let prefix = Array("/registry/events/".utf8)
                         let count = try await store.count(start: prefix, end: prefix + [0xFF], revision: 0)
-                        #expect(count == 50_000)
+                        #expect(count == Int64(50 * keysPerWorker))
                     }
                 },
                 then: { await etcd.stop() }

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
@@ -18,9 +19,9 @@ struct AggregatedEndpoint: Sendable {
         guard let (group, version) = Self.version(isDescription ? String(path.dropFirst(description.count)) : path),
             let service = self.services.remote(group: group, version: version)
         else { return nil }
-        guard service.isAvailable, let peer = try? await self.servers.peer(of: service, path: request.target) else {
-            return Self.unavailable("service unavailable")
-        }
+        guard self.services.isAvailable(service),
+            let peer = try? await self.servers.peer(of: service, path: request.target)
+        else { return Self.unavailable("service unavailable") }
         let (user, auditID) = (request.user, request.notes.auditID)
         return ServerResponse(
             body: .forwarded { request, response in

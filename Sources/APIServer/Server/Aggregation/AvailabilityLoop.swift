@@ -88,22 +88,34 @@ struct AvailabilityLoop: Sendable {
         }
     }
 
+    /// Checks one version. The condition is written last: a client that reads it may at once use routing and discovery.
     private func look(at service: APIService) async -> Bool {
         let outcome = await self.check.outcome(of: service)
+        var isWell = true
+        if service.spec.service != nil {
+            guard self.services.routes(by: service) else { return false }
+            self.services.note(hasPassed: outcome == .passed, service)
+            isWell = outcome == .passed ? await self.readOffer(of: service) : false
+            if !isWell { self.markStale(service) }
+        }
         do {
             try await self.note(outcome, of: service)
-            guard service.spec.service != nil else { return true }
-            guard outcome == .passed else {
-                self.markStale(service)
-                return false
-            }
-            self.services.note(try await self.reader.offer(of: service), of: service.metadata.name)
-            return true
+            return isWell
         } catch let error as StatusError where error.reason == .notFound {
             return true
         } catch {
-            if service.spec.service != nil { self.markStale(service) }
             self.warn("failed to sync APIService", error, name: service.metadata.name)
+            return false
+        }
+    }
+
+    /// Asks a server what it offers; returns whether it answered.
+    private func readOffer(of service: APIService) async -> Bool {
+        do {
+            self.services.note(try await self.reader.offer(of: service), of: service.metadata.name)
+            return true
+        } catch {
+            self.warn("failed to read the discovery document of APIService", error, name: service.metadata.name)
             return false
         }
     }

@@ -1,0 +1,25 @@
+import Foundation
+package import Testing
+
+/// The real clients that `make test-deps` puts into `.build/tools`, since tests run without a network.
+package enum TestTools {
+    private static let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
+        .deletingLastPathComponent().appending(path: ".build/tools").path
+
+    /// A directory for the front of `PATH`, which holds `kubectl`.
+    package static let programs = Self.root + "/bin"
+    /// The kubectl of the Kubernetes version that Martlet implements.
+    package static let kubectl = Self.programs + "/kubectl"
+    /// The kubectl of Debian's `kubernetes-client` package, the oldest that users are likely to have.
+    package static let debianKubectl = Self.root + "/debian/usr/bin/kubectl"
+    /// An interpreter with the packages of `Tests/Harness/requirements.txt`.
+    package static let python = Self.root + "/python/bin/python"
+}
+
+extension Trait where Self == ConditionTrait {
+    /// Skips a test, and says why, unless all of these files exist.
+    package static func needs(_ paths: String...) -> Self {
+        let missing = paths.filter { !FileManager.default.fileExists(atPath: $0) }
+        return .enabled(if: missing.isEmpty, "needs \(missing.joined(separator: ", ")): run make test-deps")
+    }
+}
