@@ -10,6 +10,8 @@ struct SoakBench {
     private static let aliveMax = 100
 
     var rate: Int
+    /// The applications that are created each minute, beside the pods.
+    var applications: Int
     var duration: Duration
     /// The number of processes that keep the CPUs busy.
     var busyProcesses: Int
@@ -55,6 +57,9 @@ struct SoakBench {
         let list: ObjectList<CoreV1.Pod> = try await client.list(namespace: "default")
         let watching = Task { try await Self.follow(pods, client, from: list.resourceVersion) }
         let end = ContinuousClock.now + self.duration
+        let mix = SoakApplications(client: client, image: cluster.sampleImage)
+        let perMinute = self.applications
+        async let applications = perMinute > 0 ? mix.run(every: .seconds(60) / perMinute, until: end) : 0
         var next = ContinuousClock.now
         var minute = next + .seconds(60)
         var index = 0
@@ -78,6 +83,7 @@ struct SoakBench {
         // The last ones have a minute to go.
         let limit = ContinuousClock.now + .seconds(60)
         while pods.alive > 0, ContinuousClock.now < limit { try await Task.sleep(for: .milliseconds(100)) }
+        report("\(try await applications) applications came and went")
         // What ends with a pod may end a moment after it.
         try await Task.sleep(for: .seconds(5))
         watching.cancel()

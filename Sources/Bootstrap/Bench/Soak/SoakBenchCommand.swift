@@ -10,6 +10,8 @@ struct SoakBenchCommand: AsyncParsableCommand {
     )
 
     @Option(help: "Pods created each second, and deleted when they run.") var rate = 20
+    @Option(help: "Applications created each minute: a Deployment, PVC, Service, NetworkPolicy and Ingress each.")
+    var applications = 30
     @Option(help: "Duration of the soak test in minutes.") var minutes = 60.0
     @Option(help: "Number of processes that keep the CPUs busy meanwhile; by default one per CPU.")
     var busyProcesses: Int?
@@ -19,6 +21,7 @@ struct SoakBenchCommand: AsyncParsableCommand {
     func validate() throws {
         guard self.rate > 0, self.minutes > 0 else { throw ValidationError("rate and minutes are positive numbers") }
         guard self.busyProcesses ?? 0 >= 0 else { throw ValidationError("--busy-processes must not be negative") }
+        guard self.applications >= 0 else { throw ValidationError("--applications must not be negative") }
         guard let beside else { return }
         guard access(beside, X_OK) == 0 else { throw ValidationError("--beside \(beside) is not an executable") }
     }
@@ -27,6 +30,7 @@ struct SoakBenchCommand: AsyncParsableCommand {
         let console = Console()
         var bench = SoakBench(
             rate: self.rate,
+            applications: self.applications,
             duration: .seconds(self.minutes * 60),
             busyProcesses: self.busyProcesses ?? ProcessorLoad.processesForAll
         )
