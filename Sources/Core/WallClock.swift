@@ -1,3 +1,4 @@
+internal import Dispatch
 internal import Glibc
 
 /// A component's time source: the system clock, or a simulated one in tests.
@@ -21,7 +22,25 @@ extension WallClock {
     package func steady() -> Instant { self.now() }
 
     /// Sleeps in real time.
-    package func sleep(for duration: Duration) async throws { try await ContinuousClock().sleep(for: duration) }
+    ///
+    /// The standard library keeps the memory of a cancelled sleep, 700 bytes, until its deadline. A loop that starts a
+    /// long timeout for every event would grow by that much each time, so long sleeps get a timer that can be removed.
+    package func sleep(for duration: Duration) async throws {
+        guard duration > .seconds(30) else { return try await ContinuousClock().sleep(for: duration) }
+        // SAFETY: a Dispatch source may be cancelled from any thread, also before it is activated.
+        nonisolated(unsafe) let timer = DispatchSource.makeTimerSource(queue: .global())
+        timer.schedule(deadline: .now() + .nanoseconds(Int(duration.nanoseconds)))
+        timer.setEventHandler { timer.cancel() }
+        await withTaskCancellationHandler {
+            await withCheckedContinuation { continuation in
+                timer.setCancelHandler { continuation.resume() }
+                timer.activate()
+            }
+        } onCancel: {
+            timer.cancel()
+        }
+        try Task.checkCancellation()
+    }
 
     /// Sleeps for the whole interval.
     package func tick(every interval: Duration) async throws { try await self.sleep(for: interval) }

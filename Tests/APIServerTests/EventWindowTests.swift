@@ -25,6 +25,17 @@ import Wire
         if case .events(let events, _) = read { events.map(\.revision) } else { nil }
     }
 
+    /// True if the event has kept no encoding, so that one has to be made.
+    private func encodes(_ event: WatchCacheEvent) -> Bool {
+        var isMade = false
+        let key = WatchCacheEvent.EncodingKey(type: .added, representation: .json, apiVersion: "v1", custom: nil)
+        _ = event.encoding(key) {
+            isMade = true
+            return ByteBuffer()
+        }
+        return isMade
+    }
+
     @Test func theOldestChangesGoWhenTheirBytesAreTooMany() throws {
         let limits = EventWindow.Limits(eventsMax: 1_000, bytesMax: 100, readyMax: 1_000)
         var window = EventWindow(startingAt: 1, limits: limits)
@@ -54,23 +65,27 @@ import Wire
             limits: EventWindow.Limits(eventsMax: 100, bytesMax: 1_000, readyMax: 2)
         )
         let events = try (2...5).map { try Self.event($0) }
-        let key = WatchCacheEvent.EncodingKey(
-            type: .added,
-            representation: .json,
-            apiVersion: "v1",
-            custom: nil
-        )
-        func makes(_ event: WatchCacheEvent) -> Bool {
-            var isMade = false
-            _ = event.encoding(key) {
-                isMade = true
-                return ByteBuffer()
-            }
-            return isMade
-        }
-        #expect(events.allSatisfy { makes($0) && !makes($0) })
+        #expect(events.allSatisfy { self.encodes($0) && !self.encodes($0) })
         for event in events { window.append([event], revision: event.revision) }
-        #expect(events.map { makes($0) } == [true, true, false, false])
-        #expect(makes(events[0]), "nothing is kept of an old change")
+        #expect(events.map { self.encodes($0) } == [true, true, false, false])
+        #expect(self.encodes(events[0]), "nothing is kept of an old change")
+    }
+
+    @Test func changesGoWithAgeThoughTheWindowIsNotFull() throws {
+        var window = EventWindow(startingAt: 1, limits: EventWindow.Limits(eventsMin: 2, ageMax: 2))
+        let events = try (2...7).map { try Self.event($0) }
+        #expect(events.allSatisfy { self.encodes($0) })
+        window.append(Array(events[..<3]), revision: 4)
+        window.age()
+        window.append(Array(events[3...]), revision: 7)
+        window.age()
+        #expect(events.map { self.encodes($0) } == [true, true, true, false, false, false])
+        #expect(self.revisions(window.read(after: 1)) == [2, 3, 4, 5, 6, 7])
+        window.age()
+        #expect(self.revisions(window.read(after: 3)) == nil)
+        #expect(self.revisions(window.read(after: 4)) == [5, 6, 7])
+        for _ in 0..<5 { window.age() }
+        #expect(self.revisions(window.read(after: 4)) == nil)
+        #expect(self.revisions(window.read(after: 5)) == [6, 7], "the newest stay for a slow watcher")
     }
 }

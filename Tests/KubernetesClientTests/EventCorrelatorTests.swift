@@ -38,6 +38,17 @@ struct EventCorrelatorTests {
         #expect(event.type == "Warning")
     }
 
+    @Test func eventsThatTheServerHasDroppedAreForgotten() {
+        var correlator = EventCorrelator(component: "c")
+        func count(_ message: String, after minutes: Int) -> Int32 {
+            let now = self.start + .seconds(60 * minutes)
+            return correlator.observe(self.pod, .normal, reason: "r", message: message, now: now).count
+        }
+        #expect([count("once", after: 0), count("often", after: 0), count("often", after: 50)] == [1, 1, 2])
+        for number in 0..<100 { _ = count("\(number)", after: 70) }
+        #expect([count("once", after: 70), count("often", after: 70)] == [1, 3])
+    }
+
     @Test func memoryIsBounded() {
         var correlator = EventCorrelator(component: "c")
         let count = EventCorrelator.entriesMax + 100

@@ -100,6 +100,16 @@ struct ObjectStoreTests {
         #expect(store.keys.map(\.name) == ["b", "new"])
     }
 
+    @Test func aDeletionIsForgottenAtTheSecondOccasion() {
+        var store = ObjectStore()
+        _ = store.remove(ObjectKey(name: "a"), final: self.versioned("a", 5))
+        store.forgetOldDeletions()
+        let early = store.upsert(self.versioned("a", 4))
+        store.forgetOldDeletions()
+        let late = store.upsert(self.versioned("a", 4))
+        #expect(early == nil && late != nil)
+    }
+
     @Test func lateAnswerDoesNotBringBackWhatTheWatchSawGo() {
         var store = ObjectStore()
         let key = ObjectKey(name: "a")

@@ -109,6 +109,9 @@ package struct ObjectStore: Sendable {
         return changes
     }
 
+    /// Forgets the deletions that were known at the previous call, which must be longer ago than any request takes.
+    package mutating func forgetOldDeletions() { self.tombstones.beginGeneration() }
+
     private static func version(of object: Message) -> ResourceVersion? {
         guard case .message(let metadata) = object[1], case .string(let text) = metadata[6] else { return nil }
         return ResourceVersion(text)
@@ -144,16 +147,18 @@ extension ObjectStore {
         private static let generationMax = 4096
 
         private var recent = TreeDictionary<ObjectKey, ResourceVersion>()
-        /// The generation before, forgotten as a whole when `recent` is full.
+        /// The generation before, forgotten as a whole when another begins.
         private var older = TreeDictionary<ObjectKey, ResourceVersion>()
 
         subscript(key: ObjectKey) -> ResourceVersion? { self.recent[key] ?? self.older[key] }
 
         mutating func insert(_ key: ObjectKey, at version: ResourceVersion) {
             if let known = self[key], version <= known { return }
-            if self.recent.count == Self.generationMax { (self.older, self.recent) = (self.recent, [:]) }
+            if self.recent.count == Self.generationMax { self.beginGeneration() }
             self.recent[key] = version
         }
+
+        mutating func beginGeneration() { (self.older, self.recent) = (self.recent, [:]) }
 
         mutating func remove(_ key: ObjectKey) {
             self.recent[key] = nil

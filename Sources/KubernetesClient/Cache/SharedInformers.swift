@@ -28,6 +28,9 @@ package final class SharedInformers: Sendable {
         var syncWaiters: [CheckedContinuation<Void, Never>] = []
     }
 
+    /// How long the cache remembers that an object was deleted, at least: several times the timeout of a request.
+    private static let deletionMemory = Duration.seconds(240)
+
     /// By which all is read.
     package let client: KubernetesClient
     private let clock: any WallClock
@@ -128,6 +131,7 @@ package final class SharedInformers: Sendable {
 
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
         var reflector = Reflector(seed: seed)
+        var lastForgotten = self.clock.steady()
         while !Task.isCancelled {
             switch reflector.next(now: self.clock.steady()) {
             case .pause(let until):
@@ -136,6 +140,12 @@ package final class SharedInformers: Sendable {
                 await self.list(scope, &reflector)
             case .watch(let version):
                 await self.watch(scope, from: version, seconds: 300 + Int(seed % 300), &reflector)
+            }
+            guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { continue }
+            lastForgotten = self.clock.steady()
+            self.apply(to: scope) { store in
+                store.forgetOldDeletions()
+                return nil
             }
         }
         throw CancellationError()

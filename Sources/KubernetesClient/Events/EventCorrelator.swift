@@ -7,6 +7,10 @@ internal import Wire
 package struct EventCorrelator: Sendable {
     /// Events remembered.
     package static let entriesMax = 4096
+    /// How long the API server keeps an event after its last change, by default. Older ones need not be remembered.
+    private static let lifetime = Duration.seconds(3600)
+    /// After so many observations the expired events are forgotten.
+    private static let sweepInterval = 64
 
     /// The key by which events are deduplicated.
     private struct Identity: Hashable {
@@ -22,6 +26,7 @@ package struct EventCorrelator: Sendable {
         /// Of the object when it happened first.
         var resourceVersion: String
         var first: Instant
+        var last: Instant
         var count: Int32 = 1
         var lastSeen: Int
     }
@@ -51,9 +56,10 @@ package struct EventCorrelator: Sendable {
         subject.resourceVersion = ""
         let identity = Identity(object: subject, type: type, reason: reason, message: message)
         self.seen += 1
+        if self.seen.isMultiple(of: Self.sweepInterval) { self.forgetExpired(now: now) }
         if var entry = self.entries[identity] {
             entry.count += 1
-            entry.lastSeen = self.seen
+            (entry.last, entry.lastSeen) = (now, self.seen)
             self.entries[identity] = entry
             return self.makeEvent(identity, entry, now: now)
         }
@@ -63,6 +69,7 @@ package struct EventCorrelator: Sendable {
             name: "\(object.name).\(String(stamp, radix: 16))",
             resourceVersion: object.resourceVersion,
             first: now,
+            last: now,
             lastSeen: self.seen
         )
         self.entries[identity] = entry
@@ -92,6 +99,11 @@ package struct EventCorrelator: Sendable {
             $0.count = entry.count
             $0.type = identity.type.rawValue
         }
+    }
+
+    private mutating func forgetExpired(now: Instant) {
+        let expired = self.entries.filter { now - $0.value.last > Self.lifetime }
+        for identity in expired.keys { self.entries[identity] = nil }
     }
 
     private mutating func forgetOldest() {

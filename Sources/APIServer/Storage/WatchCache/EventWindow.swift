@@ -21,11 +21,17 @@ struct EventWindow {
         /// The newest changes, which keep what was decoded and encoded of them; older ones are made anew for the few
         /// who still come for them.
         var readyMax = 512
+        /// The newest changes, which stay however old they are.
+        var eventsMin = 100
+        /// The calls of `age()` that an older change outlives.
+        var ageMax = 4
     }
 
     private let limits: Limits
     private var events: [WatchCacheEvent] = []
     private var bytes = 0
+    /// The revisions at the last calls of `age()`, the oldest first.
+    private var marks: [Int64] = []
     /// Every change after this revision is in the window.
     private(set) var floor: Int64
     /// Every change up to this revision has arrived.
@@ -52,11 +58,22 @@ struct EventWindow {
         self.cut()
     }
 
-    /// Lets the oldest changes go, those of one revision together.
-    private mutating func cut() {
+    /// Lets go of what no watcher is likely to ask for any more; to be called at a steady pace. The limits alone would
+    /// let the window of every resource fill up over hours, however slowly it changes.
+    mutating func age() {
+        if let previous = self.marks.last {
+            for event in self.events.suffix(self.limits.readyMax) where event.revision <= previous { event.release() }
+        }
+        self.marks.append(self.revision)
+        if self.marks.count > self.limits.ageMax { self.cut(through: self.marks.removeFirst()) }
+    }
+
+    /// Lets the oldest changes go, those of one revision together: as many as the limits demand, and the stale ones.
+    private mutating func cut(through stale: Int64 = 0) {
         var excess = 0
         while excess < self.events.count,
             self.events.count - excess > self.limits.eventsMax || self.bytes > self.limits.bytesMax
+                || self.events.count - excess > self.limits.eventsMin && self.events[excess].revision <= stale
                 || self.events[excess].revision == self.floor
         {
             self.bytes -= self.events[excess].storedBytes

@@ -108,6 +108,11 @@ final class WatchCache: Sendable {
         self.state.withLock { $0.watch }?.requestProgress()
     }
 
+    /// Lets the window forget what has grown old.
+    func age() {
+        self.state.withLock { $0.window?.age() }
+    }
+
     /// The revision up to which the window is complete; waits until the cache follows the store.
     /// - Throws: `Ended` where it follows it no more.
     func currentRevision() async throws -> Int64 {

@@ -6,7 +6,8 @@ internal import Synchronization
 
 /// The caches of all resources that are or were watched.
 final class WatchCaches: Sendable {
-    /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks.
+    /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks, and age. A
+    /// change thus stays for 80 s at least, where kube-apiserver keeps it for 75 s.
     private static let progressInterval = Duration.seconds(20)
     private static let pauseAfterFailure = Duration.milliseconds(200)
 
@@ -76,7 +77,10 @@ final class WatchCaches: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask {
                 while (try? await self.clock.tick(every: Self.progressInterval)) != nil {
-                    for watchCache in self.watchCaches.withLock({ Array($0.values) }) { watchCache.requestProgress() }
+                    for watchCache in self.watchCaches.withLock({ Array($0.values) }) {
+                        watchCache.requestProgress()
+                        watchCache.age()
+                    }
                 }
             }
             for await watchCache in self.started {
