@@ -103,7 +103,8 @@ struct HAProxyDriver {
             if let digest, isAwaited(digest) { return digest }
             try await self.clock.sleep(for: Self.pollInterval)
         }
-        throw IngressError("haproxy has not taken its configuration")
+        guard self.clock.steady() >= deadline else { throw IngressError("haproxy has ended") }
+        throw IngressError("haproxy has not taken its configuration within \(Self.reloadTime)")
     }
 
     /// False if that takes a reload.

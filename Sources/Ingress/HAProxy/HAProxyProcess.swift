@@ -44,7 +44,9 @@ package struct HAProxyProcess: Sendable {
 
     /// True if it runs. A master that reloads is for a moment without its PID file and its command line.
     var isRunning: Bool {
-        Files.line(self.pidPath).flatMap { Int32($0) }.map(self.isOwn) == true || !self.processes.isEmpty
+        if Files.line(self.pidPath).flatMap({ Int32($0) }).map(self.isOwn) == true { return true }
+        // One search can miss both a worker that ends meanwhile and its successor; a second finds the successor.
+        return !self.processes.isEmpty || !self.processes.isEmpty
     }
 
     private var processes: [Int32] {
