@@ -43,7 +43,7 @@ void martlet_record_crash(struct martlet_crash *crash) {
     struct sigaction action = {.sa_handler = handle, .sa_flags = SA_ONSTACK};
     sigfillset(&action.sa_mask);
     sigdelset(&action.sa_mask, SIGALRM);
-    const int numbers[] = {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS};
+    const int numbers[] = {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGSEGV, SIGSYS, SIGXCPU};
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) sigaction(numbers[i], &action, NULL);
 }
 

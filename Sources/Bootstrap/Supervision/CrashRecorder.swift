@@ -1,8 +1,17 @@
 internal import CCrash
+internal import Glibc
 internal import KubernetesClient
 
 /// The memory in which one process leaves what its supervisor needs for a crash report.
 struct CrashRecorder {
+    /// The processor time after which work on one object is taken for an endless loop.
+    private static var workSecondsMax: Int32 {
+        #if DEBUG
+            if getenv("MARTLET_FAIL_POINTS") != nil { return 2 }
+        #endif
+        return 30
+    }
+
     private let record: SharedMemory
     private let work: SharedMemory
 
@@ -17,7 +26,11 @@ struct CrashRecorder {
         // The memory is in use until the process ends.
         for memory in [self.record, self.work] { _ = Unmanaged.passRetained(memory) }
         martlet_record_crash(self.record.start.assumingMemoryBound(to: martlet_crash.self))
-        Quarantine(ledger: ledger, slots: WorkSlots(memory: self.work.start)).install()
+        let seconds = Self.workSecondsMax
+        let quarantine = Quarantine(ledger: ledger, slots: WorkSlots(memory: self.work.start)) { isLimited in
+            if isLimited { martlet_begin_time_limit(seconds) } else { martlet_end_time_limit() }
+        }
+        quarantine.install()
     }
 
     /// The backtrace of the thread that crashed, and what it worked on. If no handler could run, as after SIGKILL or a

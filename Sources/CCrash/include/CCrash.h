@@ -17,6 +17,14 @@ struct martlet_crash {
 /* Makes the first trap, fault or abort of this process fill in `crash`. The signal then takes its usual course. */
 void martlet_record_crash(struct martlet_crash *crash);
 
+/* Has the kernel send SIGXCPU, which counts as a crash, to the calling thread once that has used so many seconds of
+ * processor time. Time in which the thread waits or is starved does not count. Calls nest; the outermost counts.
+ * Where the kernel has no timer to give, there is no limit. */
+void martlet_begin_time_limit(int seconds);
+
+/* Lifts the limit of the matching martlet_begin_time_limit. */
+void martlet_end_time_limit(void);
+
 /* Has the kernel send SIGKILL to this process when its parent ends (prctl(2), PR_SET_PDEATHSIG). */
 void martlet_end_with_parent(void);
 

@@ -3,7 +3,8 @@ internal import KubernetesAPI
 package import Wire
 
 /// A component's synchronous work on one object. If the process crashes meanwhile, the crash report names the object,
-/// and after the second crash the component is told to skip it: see `Quarantine`.
+/// and after the second crash the component is told to skip it: see `Quarantine`. Work that does not end becomes a
+/// crash too, by a limit on its processor time.
 package struct GuardedWork: Sendable {
     let component: String
     /// Nil for a work queue key that stands for no object.
@@ -29,11 +30,13 @@ package struct GuardedWork: Sendable {
     }
 
     /// A fail point for tests, which does nothing in a release build. A debug build with MARTLET_FAIL_POINTS in its
-    /// environment traps here if the object's annotation `martlet.io/fail-point` names the component.
+    /// environment traps here if the object's annotation `martlet.io/fail-point` names the component, and
+    /// loops forever if `martlet.io/endless-loop` does.
     package func passFailPoint() {
         #if DEBUG
             guard getenv("MARTLET_FAIL_POINTS") != nil else { return }
             precondition(self.metadata.annotations["martlet.io/fail-point"] != self.component, "fail point")
+            while self.metadata.annotations["martlet.io/endless-loop"] == self.component {}
         #endif
     }
 

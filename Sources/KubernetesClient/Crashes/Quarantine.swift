@@ -31,14 +31,22 @@ package final class Quarantine: Sendable {
     /// The ledger's entries by the identity of their objects.
     private let entries: [String: [CrashLedger.Entry]]
     private let slots: WorkSlots?
+    private let setTimeLimit: @Sendable (Bool) -> Void
     private let clock: any WallClock
     private let state = Mutex(State())
     private let bell = Doorbell()
 
     /// A quarantine for the objects in `ledger`, which marks all work in `slots`.
-    package init(ledger: CrashLedger, slots: WorkSlots?, clock: any WallClock = SystemWallClock()) {
+    /// - Parameter setTimeLimit: called on the working thread with true before marked work, and with false after it.
+    package init(
+        ledger: CrashLedger,
+        slots: WorkSlots?,
+        clock: any WallClock = SystemWallClock(),
+        setTimeLimit: @escaping @Sendable (Bool) -> Void = { _ in }
+    ) {
         self.entries = Dictionary(grouping: ledger.entries, by: \.suspect.identity)
         self.slots = slots
+        self.setTimeLimit = setTimeLimit
         self.clock = clock
     }
 
@@ -49,6 +57,8 @@ package final class Quarantine: Sendable {
         guard let slots = self.slots else { return try body() }
         var suspect = work.suspect
         if self.entry(of: suspect) != nil { suspect.fingerprint = Self.fingerprint(of: work) }
+        self.setTimeLimit(true)
+        defer { self.setTimeLimit(false) }
         return try slots.marking(suspect, body)
     }
 

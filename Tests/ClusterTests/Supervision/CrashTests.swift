@@ -47,6 +47,12 @@ struct CrashTests {
                 runs other; [ "$container" = "$(sleeps)" ] && echo same container
                 k delete pod running --grace-period=1; sleeps
 
+                echo "== loop"
+                k run looping $image --annotations martlet.io/endless-loop=scheduler
+                until_true skipped pod/looping; reported Pod looping scheduler SchedulerMachine
+                grep -l '^cause: .*CPU time limit exceeded' $D/data/crashes/*.txt | wc -l
+                runs last
+
                 echo "== afterwards"
                 [ $api = $(pid api) ] && echo same API server
                 diff <(echo "$before") <(pods) && answers >/dev/null && echo same pods
@@ -76,7 +82,8 @@ struct CrashTests {
                 same container
                 pod "running" deleted
                 """,
-                "afterwards": "same API server\nsame pods\n6\n6",
+                "loop": "pod/looping created\nreported twice\n2\npod/last condition met",
+                "afterwards": "same API server\nsame pods\n8\n8",
             ]
         )
     }
