@@ -52,6 +52,8 @@ struct TextTests {
         #expect(map.dictionary { $0 }.map { Array($0.key.utf8) } == [Array(other.utf8)])
         #expect(TextSet([one, other, one]).count == 2)
         #expect(Array(TextSet([one, other]).subtracting([one])) == [other])
+        let filtered = TextSet([one, other]).filter { $0 != one }
+        #expect(filtered.union([one]) == [one, other], "a filtered set is a set again")
     }
 
     @Test func separatorsAreFoundInsideGraphemes() {

@@ -35,6 +35,11 @@ package struct TextSet: Hashable, Sendable {
         return result
     }
 
+    /// As with `Set`, the result is a set again, in which an element is found in constant time.
+    package func filter(_ isIncluded: (String) throws -> Bool) rethrows -> TextSet {
+        TextSet(try self.storage.lazy.map(\.text).filter(isIncluded))
+    }
+
     package func isSubset(of other: some Sequence<String>) -> Bool { self.subtracting(other).isEmpty }
 }
 

@@ -18,7 +18,7 @@ enum StrategicMerge {
         try Self.retain(&patch, &result)
         let orders = try Self.takeOrders(&patch)
         let removed = patch.keysOfNull.filter { !$0.hasPrefix(Self.deletePrefix) }
-        result.remove(TextSet(removed))
+        result.remove(removed)
         for change in patch where !removed.contains(change.key) {
             if change.key.hasPrefix(Self.deletePrefix) {
                 let name = String(change.key.dropFirst(Self.deletePrefix.count))
