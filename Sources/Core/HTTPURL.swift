@@ -16,7 +16,7 @@ package struct HTTPURL: Hashable, Sendable {
         self.isSecure = isSecure
         self.host = host
         self.explicitPort = port
-        self.path = path.utf8.first == UInt8(ascii: "/") ? path : "/" + path
+        self.path = path.hasPrefix("/") ? path : "/" + path
     }
 
     /// Parses a URL to connect to. Returns nil for another scheme, a malformed host, a port outside 1 to 65535, or a
@@ -55,10 +55,12 @@ package struct HTTPURL: Hashable, Sendable {
 
     /// The path without the query and without trailing slashes, to put in front of other paths.
     package var pathPrefix: String {
-        var bytes = Array(self.path.utf8.prefix { $0 != UInt8(ascii: "?") })
-        while bytes.last == UInt8(ascii: "/") { bytes.removeLast() }
-        return String(decoding: bytes, as: UTF8.self)
+        var prefix = self.pathWithoutQuery
+        while prefix.hasSuffix("/") { prefix.unicodeScalars.removeLast() }
+        return prefix
     }
+
+    private var pathWithoutQuery: String { String(self.path[..<(self.path.firstIndex(of: "?") ?? self.path.endIndex)]) }
 
     /// True if the host is `localhost` or a loopback address. A DNS name such as `127.example.com` is not.
     package var isLoopback: Bool { self.host == "localhost" || IPAddress(self.host)?.specialRange == .loopback }
@@ -69,12 +71,12 @@ package struct HTTPURL: Hashable, Sendable {
         var parts = URLParts(reference)
         guard parts.scheme == nil else { return HTTPURL(reference) }
         guard parts.hostAndPort == nil else { return HTTPURL((self.isSecure ? "https:" : "http:") + reference) }
-        let base = Array(self.path.utf8.prefix { $0 != UInt8(ascii: "?") })
+        let base = self.pathWithoutQuery
         if parts.path.isEmpty {
             guard parts.query != nil else { return self }
-            parts.path = String(decoding: base, as: UTF8.self)
-        } else if parts.path.utf8.first != UInt8(ascii: "/"), let slash = base.lastIndex(of: UInt8(ascii: "/")) {
-            parts.path = String(decoding: base[...slash], as: UTF8.self) + parts.path
+            parts.path = base
+        } else if !parts.path.hasPrefix("/"), let slash = base.lastIndex(of: "/") {
+            parts.path = "\(base[..<slash])/\(parts.path)"
         }
         return Self.requestTarget(parts).map {
             HTTPURL(isSecure: self.isSecure, host: self.host, port: self.explicitPort, path: $0)

@@ -61,6 +61,17 @@ package final class Descriptor: Sendable {
         return count
     }
 
+    /// Reads `count` bytes from a blocking descriptor, and fewer only where its content ends.
+    package func read(upTo count: Int) throws -> [UInt8] {
+        try [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
+            while filled < count {
+                let more = try self.read(into: .init(UnsafeMutableBufferPointer(rebasing: buffer[filled..<count])))
+                guard more > 0 else { return }
+                filled += more
+            }
+        }
+    }
+
     /// Writes what the kernel takes, which may be less than all.
     package func write(_ buffer: UnsafeRawBufferPointer) throws(SyscallError) -> Int {
         let count = retried { Glibc.write(self.number, buffer.baseAddress, buffer.count) }

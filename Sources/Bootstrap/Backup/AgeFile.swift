@@ -15,8 +15,6 @@ internal import Linux
 enum AgeFile {
     private static let version = "age-encryption.org/v1"
     private static let (chunkBytes, tagBytes, saltBytes) = (64 << 10, 16, 16)
-    /// scrypt's work factor (32 MiB). It is below age's own, because a passphrase here is a long random key.
-    private static let workFactor = 15
     /// The highest work factor that a file may ask for (1 GiB).
     private static let workFactorMax = 20
 
@@ -33,13 +31,14 @@ enum AgeFile {
         private var pending: [UInt8] = []
 
         /// Writes the header.
-        init(_ file: Descriptor, passphrase: String) throws {
+        /// - Parameter workFactor: scrypt's. The default (32 MiB) is below age's, as a passphrase here is a random key.
+        init(_ file: Descriptor, passphrase: String, workFactor: Int = 15) throws {
             let (fileKey, salt, nonce) = (SymmetricKey(size: .bits128), AgeFile.random(), AgeFile.random())
-            let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: AgeFile.workFactor)
+            let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: workFactor)
             let sealed = try fileKey.withUnsafeBytes { try AgeFile.seal(Array($0), using: key, nonce: AgeFile.zeros) }
             let header = """
                 \(AgeFile.version)
-                -> scrypt \(Base64.encodeUnpadded(salt)) \(AgeFile.workFactor)
+                -> scrypt \(Base64.encodeUnpadded(salt)) \(workFactor)
                 \(Base64.encodeUnpadded(sealed))
                 ---
                 """
@@ -166,18 +165,5 @@ enum AgeFile {
 
     private static func open(_ sealed: [UInt8], using key: SymmetricKey, nonce: [UInt8]) -> [UInt8]? {
         (try? ChaChaPoly.open(ChaChaPoly.SealedBox(combined: nonce + sealed), using: key)).map { [UInt8]($0) }
-    }
-}
-
-extension Descriptor {
-    /// Reads `count` bytes from a blocking descriptor, and fewer only where its content ends.
-    func read(upTo count: Int) throws -> [UInt8] {
-        try [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
-            while filled < count {
-                let more = try self.read(into: .init(UnsafeMutableBufferPointer(rebasing: buffer[filled..<count])))
-                guard more > 0 else { return }
-                filled += more
-            }
-        }
     }
 }

@@ -21,7 +21,7 @@ struct ContainerFiles {
         attempt: UInt32,
         environment: EnvironmentBuilder.Variables
     ) throws(StartFailure) -> [CRI.Mount] {
-        let values = Dictionary(environment.map { ($0.name, $0.value) }) { _, last in last }
+        let values = TextMap(environment.map { ($0.name, $0.value) })
         var mounts: [CRI.Mount] = []
         for (index, volumeMount) in self.container.volumeMounts.enumerated() {
             mounts.append(try self.mount(volumeMount, index, environment: values))
@@ -76,7 +76,7 @@ struct ContainerFiles {
     private func mount(
         _ volumeMount: CoreV1.VolumeMount,
         _ index: Int,
-        environment: [String: String]
+        environment: TextMap<String>
     ) throws(StartFailure) -> CRI.Mount {
         var mount = CRI.Mount()
         if let image = self.images[CoreV1.PodSpec.imageName(ofVolume: volumeMount.name)] {
@@ -100,7 +100,7 @@ struct ContainerFiles {
     private func hostPath(
         of volumeMount: CoreV1.VolumeMount,
         _ index: Int,
-        environment: [String: String]
+        environment: TextMap<String>
     ) throws(StartFailure) -> String {
         guard let hostPath = self.volumes[volumeMount.name] else {
             throw StartFailure(.config, "volume \"\(volumeMount.name)\" of the container is not mounted")

@@ -94,7 +94,11 @@ package struct FieldSelector: Hashable, Sendable {
 
 extension FieldSelector: CustomStringConvertible {
     package var description: String {
-        self.requirements.map { "\($0.field)\($0.isEqual ? "=" : "!=")\(FieldSelectorParser.escaped($0.value))" }
-            .joined(separator: ",")
+        self.requirements.map { Self.query($0.field, isEqual: $0.isEqual, $0.value) }.joined(separator: ",")
+    }
+
+    /// The query for objects of which a field has a value, or has not.
+    package static func query(_ field: String, isEqual: Bool = true, _ value: String) -> String {
+        field + (isEqual ? "=" : "!=") + FieldSelectorParser.escaped(value)
     }
 }
