@@ -1,6 +1,10 @@
+import Core
 import KubernetesAPI
 import Testing
 import Transport
+import Wire
+
+@testable import APIServer
 
 /// What is sent to do harm is answered, and soon.
 struct HostileInputTests {
@@ -24,6 +28,80 @@ struct HostileInputTests {
             #expect(answer.status == 400, "\(answer.text)")
             #expect(answer["reason"] == "BadRequest")
         }
+    }
+
+    /// One more mark than the limit, which is harmless in itself.
+    @Test func longRunsOfMarksAreRefusedWhereverTheyArrive() async throws {
+        try await TestServer.run { server in
+            func object(_ marks: Int) -> String {
+                #"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"k":"a"#
+                    + String(repeating: #"\u0301"#, count: marks) + #""}}"#
+            }
+            let made = try await server.send("POST", self.configMaps, object(128))
+            #expect(made.status == 201)
+            let requests = [
+                ("PUT", "application/json"), ("PUT", "application/yaml"), ("PATCH", "application/merge-patch+json"),
+                ("PATCH", "application/apply-patch+yaml"), ("DELETE", "application/json"),
+            ]
+            for (method, type) in requests {
+                let path = self.configMaps + "/a?fieldManager=m"
+                let answer = try await server.send(method, path, object(129), headers: ["content-type": type])
+                #expect(answer.status == 400 && answer.text.contains("128 combining marks"), "\(method) \(type)")
+            }
+            #expect(try await server.send("GET", "/version?a" + String(repeating: "%CC%81", count: 129)).status == 400)
+            let agent = String(repeating: "\u{301}", count: 129)
+            #expect(try await server.send("GET", "/version", headers: ["user-agent": agent]).status == 400)
+        }
+    }
+
+    @Test func longRunsOfMarksAreRefusedInProtobufAndInTokens() throws {
+        let marks = String(repeating: "\u{301}", count: 129)
+        let map = CoreV1.ConfigMap { $0.data = ["k": marks] }.underlying.protobuf()
+        // An envelope without a kind, whose field 2 is the object.
+        let body = Array("k8s\0".utf8) + [0x12, UInt8(map.count & 127 | 128), UInt8(map.count >> 7)] + map
+        let error = #expect(throws: StatusError.self) { try ProtobufBody.decode(body, as: CoreV1.ConfigMap.schema) }
+        #expect(error?.status.message.contains("combining marks") == true)
+        func token(_ name: String) -> String {
+            let claims = #"{"padding":"\#(String(repeating: "x", count: 5000))","name":"\#(name)"}"#
+            return ["{}", claims, "signature"].map { Base64.encodeURL(Array($0.utf8)) }.joined(separator: ".")
+        }
+        #expect(TokenText.isExcessive(token(marks)) && !TokenText.isExcessive(token("plain")))
+    }
+
+    @Test func aLongKeyIsNotRepeatedForEveryValueBelowIt() async throws {
+        let (key, many) = (String(repeating: "k", count: 100_000), 3000)
+        var parser = JSONParser(Array(#"{"\#(key)":{\#(String(repeating: #""a":1,"#, count: many))"b":1}}"#.utf8))
+        _ = try parser.parse()
+        #expect(parser.duplicates.count == 100 && parser.duplicates.allSatisfy { $0.utf8.count < 2000 })
+        try await TestServer.run { server in
+            let body = #"{"metadata":{"name":"a"},"\#(key)":[\#(String(repeating: "1,", count: many))1]}"#
+            let answer = try await self.send(server, body, "application/json")
+            #expect(answer.status == 400 && answer.text.contains("keys are too long"))
+        }
+    }
+
+    @Test func tagDirectivesAreFewAndShort() async throws {
+        try await TestServer.run { server in
+            for (directives, bytes, status) in [(64, 100, 201), (65, 1, 400), (1, 129, 400)] {
+                let lines = (0..<directives).map { "%TAG !t\($0)! \(String(repeating: "p", count: bytes))\n" }
+                let body = lines.joined() + "---\nmetadata: {generateName: a}\n"
+                let answer = try await self.send(server, body, "application/yaml")
+                #expect(answer.status == status, "\(answer.text)")
+            }
+        }
+    }
+
+    @Test func anInvalidLabelIsNotCopiedIntoAffinityTerms() {
+        var pod = CoreV1.Pod { $0.metadata.labels = ["long": String(repeating: "v", count: 64), "short": "v"] }
+        let term = CoreV1.PodAffinityTerm {
+            ($0.labelSelector, $0.matchLabelKeys) = (MetaV1.LabelSelector(), ["long", "short"])
+        }
+        pod.spec.affinity = CoreV1.Affinity {
+            $0.podAffinity = CoreV1.PodAffinity { $0.requiredDuringSchedulingIgnoredDuringExecution = [term] }
+        }
+        AffinityKeys.resolve(in: &pod)
+        let resolved = pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution.first
+        #expect(resolved?.labelSelector?.matchExpressions.map(\.key) == ["short"])
     }
 
     @Test(arguments: ["application/json", "application/yaml", "application/merge-patch+json"])

@@ -5,7 +5,12 @@ package struct JSONParser {
     /// Deeper nesting is refused: values are walked by recursion, and threads have bounded stacks.
     package static let depthMax = 256
 
-    /// The paths of keys that occur twice in one object: `spec.containers[0].name`.
+    /// The number of duplicate keys that are noted, as in Kubernetes.
+    static let duplicatesMax = 100
+    /// The length at which the keys in the path of a duplicate are cut, in code points.
+    private static let shownKeyMax = 1024
+
+    /// The paths of the first keys that occur twice in one object: `spec.containers[0].name`.
     package private(set) var duplicates: [String] = []
 
     private let bytes: [UInt8]
@@ -79,7 +84,7 @@ package struct JSONParser {
             guard self.take(":") else { throw try self.orEnded("after object key") }
             self.path.append(.key(key))
             let place = object.place(of: key)
-            if place != nil { self.duplicates.append(self.pathText) }
+            if place != nil, self.duplicates.count < Self.duplicatesMax { self.duplicates.append(self.pathText) }
             object.set(try self.value(), key, at: place)
             self.path.removeLast()
             self.skipSpace()
@@ -275,7 +280,7 @@ package struct JSONParser {
         var text = ""
         for element in self.path {
             switch element {
-            case .key(let key): text += text.isEmpty ? key : "." + key
+            case .key(let key): text += "\(text.isEmpty ? "" : ".")\(key.prefix(Self.shownKeyMax))"
             case .index(let index): text += "[\(index)]"
             }
         }

@@ -28,7 +28,7 @@ struct JSONBuilder {
         guard String(validating: bytes, as: UTF8.self) != nil else {
             throw YAMLError(code: .syntax, message: "yaml: invalid UTF-8")
         }
-        let parser = YAMLParser(bytes)
+        let parser = try YAMLParser(bytes)
         var documents: [JSONValue] = []
         while let root = try parser.nextDocument() { documents.append(try self.value(root, depth: 1)) }
         return documents

@@ -17,11 +17,15 @@ struct YAMLNode {
 
 /// libyaml's event parser, making trees of at most `JSONParser.depthMax` levels.
 final class YAMLParser {
+    /// The limits on `%TAG` directives, whose number and length multiply the cost of every tag. Manifests have none.
+    private static let tagDirectivesMax = (count: 64, bytes: 128)
+
     // libyaml keeps pointers to both, so neither may move.
     private let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
     private let input: UnsafeMutablePointer<UInt8>
 
-    init(_ bytes: [UInt8]) {
+    init(_ bytes: [UInt8]) throws(YAMLError) {
+        try Self.checkDirectives(in: bytes)
         self.input = .allocate(capacity: bytes.count)
         self.input.initialize(from: bytes, count: bytes.count)
         let result = yaml_parser_initialize(self.parser)
@@ -73,6 +77,21 @@ final class YAMLParser {
         var nodes: [YAMLNode] = []
         while let node = try self.nextNode(depth: depth + 1) { nodes.append(node) }
         return nodes
+    }
+
+    private static func checkDirectives(in bytes: [UInt8]) throws(YAMLError) {
+        // The last bytes of what a directive can follow: LF, CR, U+0085, U+2028, U+2029 and the byte order mark.
+        let breaks: [UInt8] = [0x0A, 0x0D, 0x85, 0xA8, 0xA9, 0xBF]
+        var (rest, count) = (bytes[...], 0)
+        while let start = rest.firstIndex(of: UInt8(ascii: "%")) {
+            rest = bytes[(start + 1)...]
+            guard rest.starts(with: "TAG".utf8), start == 0 || breaks.contains(bytes[start - 1]) else { continue }
+            count += 1
+            let length = rest.prefix { $0 != 0x0A && $0 != 0x0D }.count
+            guard count <= Self.tagDirectivesMax.count, length <= Self.tagDirectivesMax.bytes else {
+                throw YAMLError(code: .unsupported, message: "yaml: too many or too long %TAG directives")
+            }
+        }
     }
 
     private var failure: YAMLError {

@@ -4,8 +4,6 @@ package enum YAMLReader {
     package static let valuesMax = 1_000_000
     /// The most text that aliases may add to their input.
     static let aliasedBytesMax = 16 << 20
-    /// The duplicate keys that `valueWithDuplicates` reports before it refuses the text.
-    private static let duplicatesMax = 100
 
     /// The value of a text of one document; null for an empty one.
     package static func value(_ bytes: [UInt8]) throws(YAMLError) -> JSONValue {
@@ -32,7 +30,7 @@ package enum YAMLReader {
         var parser = JSONParser(bytes)
         // A duplicate in JSON is told by its line, too, which only the YAML parser knows.
         if Self.opensObject(bytes), let value = try? parser.parse(), parser.duplicates.isEmpty { return (value, []) }
-        var builder = JSONBuilder(duplicatesMax: Self.duplicatesMax)
+        var builder = JSONBuilder(duplicatesMax: JSONParser.duplicatesMax)
         return (try Self.single(builder.documents(bytes)), builder.duplicates)
     }
 

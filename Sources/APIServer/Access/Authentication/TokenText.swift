@@ -3,6 +3,21 @@ internal import KubernetesAPI
 
 /// The unverified contents of a JWT, used only to select a verifier.
 enum TokenText {
+    /// The length up to which no token can be costly to read.
+    private static let harmlessBytes = 4096
+
+    /// True for a long JWT whose header or claims are not plain JSON of modest cost, and which no verifier should see.
+    static func isExcessive(_ token: String) -> Bool {
+        guard token.utf8.count > Self.harmlessBytes else { return false }
+        let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+        guard parts.count == 3 else { return false }
+        return parts.prefix(2).contains { part in
+            var parser = JSONParser(Base64.decodeURL(part) ?? [])
+            guard let value = try? parser.parse() else { return true }
+            return !parser.duplicates.isEmpty || value.excess != nil
+        }
+    }
+
     /// The claims; nil when the text is no token.
     static func claims(of token: String) -> JSONValue? { Self.part(1, of: token) }
 

@@ -11,7 +11,9 @@ struct TokenVerifiers: Sendable {
     let audiences: [String]
 
     func verify(_ token: String, audiences: [String]? = nil) async throws -> Authentication {
-        guard !token.isEmpty, token.utf8.count <= Self.sizeBytesMax else { throw StatusError.unauthorized() }
+        guard !token.isEmpty, token.utf8.count <= Self.sizeBytesMax, !TokenText.isExcessive(token) else {
+            throw StatusError.unauthorized()
+        }
         var failure: (any Error)?
         for verifier in self.verifiers {
             do {

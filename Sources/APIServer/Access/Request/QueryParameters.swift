@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 /// The query of a request: names with their values, decoded, in the order they were sent.
 struct QueryParameters: Hashable, Sendable {
-    private var values: [String: [String]] = [:]
+    private var values: TextMap<[String]> = [:]
 
     /// No parameters.
     init() {}

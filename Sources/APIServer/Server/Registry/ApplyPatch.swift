@@ -27,6 +27,7 @@ struct ApplyPatch: Sendable {
         } catch {
             throw StatusError.badRequest("error decoding YAML: error converting YAML to JSON: \(error.message)")
         }
+        try RequestBody.checkCost(of: self.config)
         switch self.config {
         case .object, .null: break
         case .bool, .integer, .double, .string, .array:

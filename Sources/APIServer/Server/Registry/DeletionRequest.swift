@@ -48,6 +48,7 @@ struct DeletionRequest: Sendable {
                 return try RequestBody.decode(bytes, encoding: encoding, as: schema, query: query).object
             }
             value["apiVersion"] = nil
+            try RequestBody.checkCost(of: .object(value))
             return try JSONBody.decode(.object(value), as: schema, query: query).object
         }
         guard let envelope = StoredEnvelope(bytes) else { return try ProtobufBody.decode(bytes, as: schema) }

@@ -95,6 +95,7 @@ enum JSONBody {
                     + "Kind string \"json:\\\"kind,omitempty\\\"\" }"
             )
         }
+        try RequestBody.checkCost(of: parsed.value)
         return parsed
     }
 

@@ -33,6 +33,7 @@ struct ObjectPatch: Sendable {
         } catch {
             throw StatusError.badRequest(prefix + error.message)
         }
+        try RequestBody.checkCost(of: self.document)
         guard self.type == Self.json || self.document.object != nil else {
             let cause = "json: cannot unmarshal \(self.document.kindName) into Go value of type map[string]interface {}"
             throw StatusError.badRequest(self.document == .null ? "Invalid JSON Patch" : prefix + cause)

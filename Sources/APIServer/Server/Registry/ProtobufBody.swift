@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import Wire
 
@@ -17,7 +18,12 @@ enum ProtobufBody {
             RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0)
         }
         do {
-            return try bytes[envelope.raw].withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
+            let object = try bytes[envelope.raw].withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
+            // Each combining mark begins with such a byte, or with a backslash in embedded JSON. Most bodies have few.
+            if bytes.count(where: { $0 >= 0xCC || $0 == 0x5C }) > String.marksInRowMax {
+                try RequestBody.checkCost(of: object.jsonValue)
+            }
+            return object
         } catch let error as WireError {
             throw RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: error.message)
         }

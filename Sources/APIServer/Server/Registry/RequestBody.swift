@@ -66,6 +66,11 @@ enum RequestBody {
         }
     }
 
+    /// Refuses a document that would cost far more to process than its size suggests.
+    static func checkCost(of value: JSONValue) throws(StatusError) {
+        if let excess = value.excess { throw .badRequest("the request body is refused: \(excess)") }
+    }
+
     /// Refuses an object of another kind or version than the endpoint's.
     static func check(
         _ kind: String,

@@ -85,6 +85,12 @@ struct HTTPAPIHandler: HTTPHandler {
         from request: HTTPServerRequest,
         to response: HTTPResponseWriter
     ) async -> ServerResponse {
+        if PercentEncoding.decode(request.head.path[...]).hasTooManyMarks
+            || request.head.headers.contains(where: { $0.value.hasTooManyMarks })
+        {
+            let text = "the request's URL or a header has more than \(String.marksInRowMax) combining marks in a row"
+            return StatusResponse.make(StatusError.badRequest(text), for: apiRequest)
+        }
         if !apiRequest.info.isLongRunning {
             do {
                 response.cancelHandler(after: try RequestDeadline.duration(of: apiRequest, limit: self.timeout))
