@@ -71,6 +71,11 @@ struct VolumeTests {
         #expect(!VolumePayload.isSafe(path))
     }
 
+    @Test func pathsAreNoLongerThanTheKernelTakes() {
+        #expect(VolumePayload.isSafe(String(repeating: "a/", count: 2047) + "f"))
+        #expect(!VolumePayload.isSafe(String(repeating: "a/", count: 2048) + "f"))
+    }
+
     /// The second line of defence, for a path that every validation has let through.
     @Test func aPayloadCannotLeaveItsVolume() throws {
         try Scratch.with { root in

@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Wire
 
 /// Images.
@@ -58,7 +59,7 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            found += PullSecret.find(in: secret.data, for: image)
+            found += GuardedWork(pod: self.pod).run { PullSecret.find(in: secret.data, for: image) }
         }
         return found
     }

@@ -151,9 +151,12 @@ struct PayloadBuilder {
         to payload: inout VolumePayload
     ) throws(OperationError) {
         guard VolumePayload.isSafe(path) else {
-            throw OperationError("invalid path \"\(path)\": must be below the volume and not start with '..'")
+            throw OperationError(
+                "invalid path \"\(path.prefix(256))\": must be below the volume, be shorter than 4096 bytes and not "
+                    + "start with '..'"
+            )
         }
-        payload.sizeBytes += Self.pageBytes + bytes.count
+        payload.sizeBytes += Self.pageBytes * path.split(separator: "/").count + bytes.count
         try Self.check(sizeBytes: payload.sizeBytes)
         payload.files[path] = VolumePayload.File(bytes: bytes, mode: UInt32(bitPattern: mode) & 0o777)
     }

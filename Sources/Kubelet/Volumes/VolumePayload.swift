@@ -8,12 +8,17 @@ struct VolumePayload: Hashable, Sendable {
 
     /// By path below the volume: `app/config.yaml`.
     var files: TextMap<File> = [:]
-    /// The memory or disk space that the files take, with a page of overhead for each.
+    /// The memory or disk space that the files take, with a page of overhead for each name in their paths.
     var sizeBytes = 0
+
+    /// The longest path that a container could open (PATH_MAX).
+    private static let pathBytesMax = 4096
 
     /// True if a path names a file and does not escape the volume.
     static func isSafe(_ path: String) -> Bool {
-        guard !path.isEmpty, !path.hasPrefix("/"), !path.hasPrefix("..") else { return false }
+        guard (1..<Self.pathBytesMax).contains(path.utf8.count), !path.hasPrefix("/"), !path.hasPrefix("..") else {
+            return false
+        }
         return path.split(separator: "/", omittingEmptySubsequences: false).allSatisfy { part in
             !part.isEmpty && part != "." && part != ".."
         }

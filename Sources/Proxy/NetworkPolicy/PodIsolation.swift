@@ -20,6 +20,11 @@ struct PodIsolation {
 
     typealias Selector = (pods: LabelSelector, peer: Peer)
 
+    /// The most that the distinct grants of one namespace's pods on the node may weigh together.
+    static let weightMax = 200_000
+
+    /// The namespaces whose grants weigh too much. Their isolated pods get none, so that other namespaces go on.
+    private(set) var excessive: Set<String> = []
     /// The addresses of the pods that no policy isolates.
     private(set) var open: [PolicyAddress] = []
     private(set) var groups: [Group] = []
@@ -31,12 +36,23 @@ struct PodIsolation {
     init(_ direction: ParsedPolicy.Direction, of pods: [PolicyPod.Identity: [PolicyAddress]], inputs: PolicyInputs) {
         self.namespaceLabels = inputs.namespaceLabels
         var members: [ParsedPolicy.Grants: [PolicyAddress]] = [:]
-        for (pod, addresses) in pods {
-            if let grants = Self.grants(direction, of: pod, policies: inputs.policies[pod.namespace] ?? [:]) {
-                members[grants, default: []] += addresses
-            } else {
-                self.open += addresses
+        for (namespace, pods) in Dictionary(grouping: pods, by: \.key.namespace) {
+            var (own, weight) = ([ParsedPolicy.Grants: [PolicyAddress]](), 0)
+            for (pod, addresses) in pods {
+                guard var grants = Self.grants(direction, of: pod, policies: inputs.policies[namespace] ?? [:]) else {
+                    self.open += addresses
+                    continue
+                }
+                let added = Self.weight(of: grants)
+                if added > Self.weightMax || own[grants] == nil { weight += added }
+                if weight > Self.weightMax { grants = [:] }
+                own[grants, default: []] += addresses
             }
+            if weight > Self.weightMax {
+                self.excessive.insert(namespace)
+                own = [[:]: Array(own.values.joined())]
+            }
+            members.merge(own, uniquingKeysWith: +)
         }
         var granted: [PolicyPeer: [(group: Int, ports: PolicyPorts)]] = [:]
         for (grants, addresses) in members {
@@ -55,6 +71,19 @@ struct PodIsolation {
             case .pods(let pods, let namespaces): self.others[namespaces, default: []].append((pods, peer))
             }
         }
+    }
+
+    /// An estimate of the elements that grants need in nftables, and so of the time to compile them. Blocks are cut
+    /// where they overlap, and each piece may have the ports of all of them.
+    private static func weight(of grants: ParsedPolicy.Grants) -> Int {
+        let listed = grants.values.reduce(0) { $0 + $1.size }
+        guard listed <= Self.weightMax else { return listed }
+        var (ranges, layers) = (0, Set<PolicyPorts>())
+        for case (.addresses(let addresses), let ports) in grants {
+            ranges += addresses.ranges.count
+            layers.insert(ports)
+        }
+        return max(listed, ranges * layers.reduce(0) { $0 + $1.size })
     }
 
     /// Nil if no policy isolates the pod.

@@ -42,7 +42,12 @@ package struct PolicyCompiler: Sendable {
     }
 
     /// The table for `inputs`, and for the sandboxes that the node's runtime has.
-    package func table(for inputs: PolicyInputs, attached: [AttachedPod] = []) -> NftTable {
+    /// - Parameter didRefuse: told of each namespace whose policies are too large, and allow nothing in a direction.
+    package func table(
+        for inputs: PolicyInputs,
+        attached: [AttachedPod] = [],
+        didRefuse: (_ namespace: String) -> Void = { _ in }
+    ) -> NftTable {
         let ranges = RangeSet(self.nodePodRanges.flatMap(\.policyAddresses.ranges))
         var (all, local): ([PolicyPod.Identity: [PolicyAddress]], [PolicyPod.Identity: [PolicyAddress]]) = ([:], [:])
         for (address, identity) in inputs.owners(on: self.nodeName, ranges: ranges, attached: attached) {
@@ -53,6 +58,7 @@ package struct PolicyCompiler: Sendable {
         table.chains = self.hookChains
         for direction in ParsedPolicy.Direction.allCases {
             let isolation = PodIsolation(direction, of: local, inputs: inputs)
+            for namespace in isolation.excessive { didRefuse(namespace) }
             // The baseline is for the pods that no NetworkPolicy isolates, so that it may come before those as well.
             let open = Set(isolation.open)
             let tiers = AdminPolicy.Tier.allCases.map { tier in

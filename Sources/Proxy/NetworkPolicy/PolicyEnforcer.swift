@@ -182,6 +182,7 @@ package final class PolicyEnforcer: Sendable {
         var kernel = KernelTable(nft)
         var kept: (inputs: Int, sandboxes: Int)?
         var isBridgeFiltered = true
+        var reported: Set<String> = []
         while self.hasPolicies {
             try await self.retrying {
                 isBridgeFiltered = await self.filterBridge(wasFiltered: isBridgeFiltered)
@@ -191,7 +192,11 @@ package final class PolicyEnforcer: Sendable {
                 let state = self.state.withLock { $0 }
                 let versions = (state.version, sandboxes.version)
                 guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
-                try await kernel.put(self.compiler.table(for: state.inputs, attached: sandboxes.all))
+                var refused: Set<String> = []
+                let table = self.compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
+                for namespace in refused.subtracting(reported) { self.reportExcess(in: namespace) }
+                reported = refused
+                try await kernel.put(table)
                 self.forgetConnections(of: sandboxes.waiting)
                 self.attachments.didEnforce(sandboxes)
                 kept = versions
@@ -200,6 +205,15 @@ package final class PolicyEnforcer: Sendable {
             await self.attachments.bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
             if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
         }
+    }
+
+    private func reportExcess(in namespace: String) {
+        let message =
+            "the NetworkPolicies of the namespace \(namespace) are too large for the node \(self.nodeName), so the "
+            + "pods that they isolate are denied all traffic: use fewer address blocks with distinct ports"
+        self.logger.warning("\(message)")
+        let subject = CoreV1.ObjectReference { ($0.kind, $0.namespace, $0.name) = ("Namespace", namespace, namespace) }
+        self.events.record(subject, .warning, reason: "NetworkPolicyTooLarge", message: message)
     }
 
     /// Repeats `step` until it succeeds; the kernel keeps the last good rules meanwhile.

@@ -48,6 +48,9 @@ struct PolicyPorts: Hashable, Sendable {
         self.numbers = ranges.mapValues { RangeSet($0) }
     }
 
+    /// The number of ranges and names that describe the ports; at least one.
+    var size: Int { max(1, self.numbers.values.reduce(self.names.count) { $0 + $1.ranges.count }) }
+
     mutating func formUnion(_ other: PolicyPorts) {
         guard !self.isEverything else { return }
         guard !other.isEverything else {

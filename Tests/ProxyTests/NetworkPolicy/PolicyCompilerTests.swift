@@ -53,6 +53,24 @@ struct PolicyCompilerTests {
 
     private static let fromB = PolicyCase.ingress("a", "{from: [{podSelector: {matchLabels: {pod: b}}}]}")
 
+    @Test mutating func aNamespaceWithTooLargePoliciesIsClosedAndOthersGoOn() throws {
+        func rules(_ count: Int) -> String {
+            (1...count).map { "{from: [{ipBlock: {cidr: 11.\($0 / 256).\($0 % 256).0/24}}], ports: [{port: \($0)}]}" }
+                .joined(separator: ", ")
+        }
+        try self.setPolicy(PolicyCase.ingress("a", rules(450)))
+        try self.setPolicy(PolicyCase.ingress("b", rules(3)), in: "kube-system")
+        self.setPod("a", at: "10.244.0.2")
+        self.setPod("b", at: "10.244.0.3") { $0.metadata.namespace = "kube-system" }
+        self.setPod("open", at: "10.244.0.4")
+        var refused: [String] = []
+        _ = self.compiler.table(for: self.inputs) { refused.append($0) }
+        #expect(refused == ["x"])
+        #expect(self.keys("ingress-pods") == ["10.244.0.3", "10.244.0.4"])
+        try self.setPolicy(PolicyCase.ingress("a", rules(440)))
+        #expect(self.keys("ingress-pods") == ["10.244.0.2", "10.244.0.3", "10.244.0.4"])
+    }
+
     @Test mutating func onlyLivePodsWithAddressesOfTheirOwnArePeers() throws {
         try self.setPolicy(Self.fromB)
         self.setPod("a", at: "10.244.0.2")
