@@ -68,8 +68,9 @@ struct HostOwners {
     func problem(with claim: HostClaim, through gateway: ObjectKey? = nil, at field: String) -> FieldProblem? {
         guard claim.host != .any else { return nil }
         if let (host, owner) = self.objection(to: claim, through: gateway) {
+            let subject = "\"\(claim.host.text)\"" + (host == claim.host ? "" : " overlaps \"\(host.text)\", which")
             let text =
-                "\"\(host.text)\" belongs to the namespace \(owner), which claimed it first; use another host, or ask "
+                "\(subject) belongs to the namespace \(owner), which claimed it first; use another host, or ask "
                 + "its owner to add \(claim.namespace) to the annotation \(IngressNames.sharingAnnotation) of the "
                 + "object that has the host"
             return FieldProblem(FieldProblem.hostConflict, at: field, text)
