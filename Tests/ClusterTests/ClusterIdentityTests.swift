@@ -196,6 +196,18 @@ struct ClusterIdentityTests {
         }
     }
 
+    @Test func aLostServiceAccountKeyIsReplacedOnlyOnRequest() async throws {
+        try await Self.with { files in
+            _ = try await files.start(Self.start)
+            try files.remove("sa.key")
+            let error = await #expect(throws: BootstrapError.self) { _ = try await files.start(Self.start) }
+            #expect(error?.message.contains("sa.key is missing") == true)
+            try files.remove("sa.pub")
+            _ = try await files.start(Self.start)
+            #expect(try KeyFile.read("\(files.pki)/sa.key") != nil)
+        }
+    }
+
     /// Seconds by which the clock of the first start is wrong: minutes ahead, decades ahead, 1970, 2010.
     @Test(arguments: [360, 50 * 31_557_600, -1_799_999_990, -535_000_000])
     func aFirstStartWithAWrongClockHeals(error: Int) async throws {

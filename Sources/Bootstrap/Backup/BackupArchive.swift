@@ -30,6 +30,9 @@ struct BackupArchive {
 
     /// Reads an archive and verifies every byte of its files; throws what is wrong with it.
     init(path: String, key: BackupKey?, unpackingSnapshotTo snapshot: String) throws {
+        guard Files.kind(of: "\(path)/.") != .directory else {
+            throw BootstrapError(.badOption, "\(path) is a directory: name one of the backups in it")
+        }
         guard try AgeFile.isEncrypted(path) == (key != nil) else {
             let problem = key == nil ? "is encrypted: name its key with" : "is not encrypted: leave out"
             throw BootstrapError(.badOption, "\(path) \(problem) --key-file")
@@ -45,6 +48,14 @@ struct BackupArchive {
         self.volumes = (texts[Self.volumeListName] ?? "").split(separator: "\n").map(String.init)
         self.path = path
         self.key = key
+    }
+
+    /// True if a file is empty or begins as a backup does, so that another backup may replace it.
+    static func isReplaceable(_ path: String) throws -> Bool {
+        // The first entry's name may follow an extended header.
+        let start = try Descriptor(path: path, .readOnly).read(upTo: 2048)
+        return try start.isEmpty || start.firstRange(of: Array("\(Self.flagsName)\0".utf8)) != nil
+            || AgeFile.isEncrypted(path)
     }
 
     /// Writes some of `volumes` below a directory.

@@ -75,6 +75,15 @@ struct BackupSchedule: Hashable, Sendable {
         return flags
     }
 
+    /// Says so if the key cannot be used. That does not stop a start, since the cluster can run without backups.
+    func warnOfUnusableKey(on console: Console) {
+        do {
+            _ = try self.keyFile.map(BackupKey.init)
+        } catch {
+            console.line("\(Self.warningPrefix)scheduled backups fail until --backup-key-file is mended: \(error)")
+        }
+    }
+
     /// The name of a backup in a directory: `martlet-NODE-SECONDS.tar`, with the seconds since the epoch, and with
     /// `.age` after it if it is encrypted.
     static func fileName(node: String, now: Instant, isEncrypted: Bool) -> String {
@@ -103,7 +112,9 @@ struct BackupSchedule: Hashable, Sendable {
             do {
                 try await self.handOverNewest(node: options.nodeName, clock: clock)
             } catch  where !Task.isCancelled {
-                logger.error("--backup-command failed", metadata: [LogKey.error: "\(error)"])
+                // The name of the program that limits its time would read like the cause.
+                let cause = "\(error)".trimmingPrefix("timeout: ")
+                logger.error("--backup-command failed", metadata: [LogKey.error: "\(cause)"])
             }
         }
     }

@@ -20,8 +20,8 @@ struct BackupWriter {
     private var layout: ClusterLayout { ClusterLayout(self.options) }
 
     /// Writes the archive. The file comes to be as a whole, after it was read back, or not at all.
-    /// - Returns: the archive, and whether files of volumes changed while they were read.
-    func write(to path: String) async throws -> (archive: BackupArchive, hasChangedFiles: Bool) {
+    /// - Returns: the archive, and warnings about its volumes.
+    func write(to path: String) async throws -> (archive: BackupArchive, warnings: [String]) {
         let tag = String(UInt32.random(in: 0 ... .max), radix: 36)
         let partial = "\(path).\(tag).partial"
         // Nothing that is not encrypted may lie where encrypted backups go, even for a moment.
@@ -29,20 +29,20 @@ struct BackupWriter {
         defer { for path in [snapshot, partial] { try? Files.remove(path) } }
         let file = try Descriptor(path: snapshot, [.writeOnly, .create, .exclusive])
         try await self.store.withClient { try await $0.snapshot { try file.writeAll($0) } }
-        let hasChangedFiles: Bool
+        let warnings: [String]
         do {
-            hasChangedFiles = try self.pack(snapshot: snapshot, to: partial)
+            warnings = try self.pack(snapshot: snapshot, to: partial)
         } catch let error as ArchiveError {
             throw BootstrapError(.file, "\(path): \(error)")
         }
         let archive = try BackupArchive(path: partial, key: self.key, unpackingSnapshotTo: snapshot)
         try Files.rename(partial, to: path)
         try Descriptor(path: Files.parent(path), [.readOnly, .directory]).sync()
-        return (archive, hasChangedFiles)
+        return (archive, warnings)
     }
 
     /// Keys and volumes are read after the snapshot, so that none is missing which the snapshot refers to.
-    private func pack(snapshot: String, to path: String) throws -> Bool {
+    private func pack(snapshot: String, to path: String) throws -> [String] {
         let output = try Descriptor(path: path, [.writeOnly, .create, .exclusive])
         let encrypted = try self.key.map { try AgeFile.Writer(output, passphrase: $0.passphrase) }
         let tar = try TarWriter { try encrypted?.write($0) ?? output.writeAll($0) }
@@ -57,7 +57,7 @@ struct BackupWriter {
             digests[name] = SHA256.hash(data: bytes)
         }
         let volumes = self.includesVolumes ? try VolumeDirectory(root: self.layout.volumes).items() : []
-        var hasChangedFiles = false
+        var warnings: [String] = []
         try add(BackupArchive.flagsName, Array(SavedFlags.text(self.options.flags).utf8))
         for (name, text) in try SharedKeys(directory: self.layout.pki).files.sorted(by: { $0.key < $1.key }) {
             try add("pki/\(name)", Array(text.utf8))
@@ -69,7 +69,7 @@ struct BackupWriter {
         }
         if !volumes.isEmpty {
             try add(BackupArchive.volumeListName, Array(volumes.map { $0 + "\n" }.joined().utf8))
-            hasChangedFiles = try VolumeTar.pack(volumes, in: self.layout.volumes) { pipe in
+            warnings = try VolumeTar.pack(volumes, in: self.layout.volumes) { pipe in
                 // Numbers of one length sort as the parts follow each other.
                 var number = 100_000_000
                 while case let bytes = try pipe.read(upTo: Self.partBytes), !bytes.isEmpty {
@@ -82,6 +82,6 @@ struct BackupWriter {
         try tar.finish()
         try encrypted?.finish()
         try output.sync()
-        return hasChangedFiles
+        return warnings
     }
 }

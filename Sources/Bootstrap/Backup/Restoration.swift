@@ -71,7 +71,7 @@ struct Restoration {
         let (layout, aside) = (ClusterLayout(options), store.aside(now: now))
         if Files.exists(layout.pki) {
             // The former store is of no use without the keys that its Secrets are encrypted with.
-            try Self.copyKeys(from: layout.pki, to: "\(aside)/pki")
+            try StoreDirectory.copyKeys(from: layout.pki, to: "\(aside)/pki")
             try SavedFlags(dataDirectory: aside).write(self.installed?.flags ?? [:])
             try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
         }
@@ -84,18 +84,5 @@ struct Restoration {
         try Files.remove(layout.kubeletKubeconfig)
         try self.archive.keys.write(to: layout.pki)
         try store.adoptStaged()
-    }
-
-    /// Copies a directory of small files, following links. Unlike `TreeCopy`, it can write to another file system.
-    private static func copyKeys(from source: String, to target: String) throws {
-        try Files.makeDirectories(target, mode: 0o700)
-        for name in try Files.names(in: source) {
-            let path = "\(source)/\(name)"
-            if Files.kind(of: "\(path)/.") == .directory {
-                try Self.copyKeys(from: path, to: "\(target)/\(name)")
-            } else if Files.exists(path) {
-                try Files.write(Files.read(path), to: "\(target)/\(name)", mode: 0o600)
-            }
-        }
     }
 }

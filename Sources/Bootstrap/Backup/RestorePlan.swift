@@ -54,11 +54,7 @@ struct RestorePlan: Equatable {
         var unclaimed = Set(present.filter { !VolumeDirectory.isSnapshot($0) })
         var lines: [String] = []
         for volume in volumes {
-            guard let source = volume.spec.persistentVolumeSource.csi, source.driver == CSI.LocalDriver.name else {
-                continue
-            }
-            let requirements = (volume.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap(\.matchExpressions)
-            let node = requirements.first { $0.key == CSI.LocalDriver.nodeKey }?.values.first ?? ""
+            guard let source = volume.spec.persistentVolumeSource.csi, let node = volume.localNode else { continue }
             let claim = volume.spec.claimRef.map { " of the claim \($0.namespace)/\($0.name)" } ?? ""
             let subject = "the volume \(volume.metadata.name)\(claim)"
             let isHere = unclaimed.remove(source.volumeHandle) != nil
@@ -69,5 +65,14 @@ struct RestorePlan: Equatable {
             }
         }
         return lines + unclaimed.sorted().map { "the backup has no PersistentVolume for \($0); its data stay on disk" }
+    }
+}
+
+extension CoreV1.PersistentVolume {
+    /// The node that has the data of a local volume; nil for a volume of another driver.
+    var localNode: String? {
+        guard self.spec.persistentVolumeSource.csi?.driver == CSI.LocalDriver.name else { return nil }
+        let requirements = (self.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).flatMap(\.matchExpressions)
+        return requirements.first { $0.key == CSI.LocalDriver.nodeKey }?.values.first ?? ""
     }
 }

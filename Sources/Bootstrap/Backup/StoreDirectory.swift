@@ -46,6 +46,19 @@ struct StoreDirectory {
         try Files.removeDirectory(self.staging)
     }
 
+    /// Copies a directory of small files, following links. Unlike `TreeCopy`, it can write to another file system.
+    static func copyKeys(from source: String, to target: String) throws {
+        try Files.makeDirectories(target, mode: 0o700)
+        for name in try Files.names(in: source) {
+            let path = "\(source)/\(name)"
+            if Files.kind(of: "\(path)/.") == .directory {
+                try Self.copyKeys(from: path, to: "\(target)/\(name)")
+            } else if Files.exists(path) {
+                try Files.write(Files.read(path), to: "\(target)/\(name)", mode: 0o600)
+            }
+        }
+    }
+
     private static func move(_ names: [String], from source: String, to target: String) throws {
         guard !names.isEmpty else { return }
         try Files.makeDirectories(target, mode: 0o700)

@@ -8,12 +8,26 @@ enum VolumeTar {
     ]
     /// The exit status with which tar says that files changed while it read them.
     private static let changedStatus: Int32 = 1
+    /// Matches paths of 4,000 bytes and more. tar can pack those but not unpack them, so one tenant's directories could
+    /// make a whole backup useless.
+    private static let longPaths = String(repeating: "?", count: 4000) + "*"
+    private static let searchMillisecondsMax: Int32 = 3_600_000
 
     /// Packs items of a `VolumeDirectory`; `read` takes the stream to its end.
-    /// - Returns: true if files changed while they were read.
-    static func pack(_ items: [String], in directory: String, read: (Descriptor) throws -> Void) throws -> Bool {
-        let arguments = ["--create", "--format=posix", "--sparse"] + Self.common + ["--"] + items
-        return try Self.run(arguments, in: directory, isPacking: true, read) == Self.changedStatus
+    /// - Returns: warnings about what is missing or may be inconsistent.
+    static func pack(_ items: [String], in directory: String, read: (Descriptor) throws -> Void) throws -> [String] {
+        let exclusion = ["--anchored", "--wildcards", "--wildcards-match-slash", "--exclude=\(Self.longPaths)"]
+        let arguments = ["--create", "--format=posix", "--sparse"] + exclusion + Self.common + ["--"] + items
+        let hasChanged = try Self.run(arguments, in: directory, isPacking: true, read) == Self.changedStatus
+        let cut = try items.filter { try Self.hasLongPaths($0, in: directory) }
+        return cut.map { "the volume \($0) has paths of 4000 bytes or more, which were left out" }
+            + (hasChanged ? ["files in volumes changed while they were copied"] : [])
+    }
+
+    private static func hasLongPaths(_ item: String, in directory: String) throws -> Bool {
+        let arguments = [item, "-ignore_readdir_race", "-path", Self.longPaths, "-print", "-quit"]
+        let search = Child(path: "/usr/bin/find", arguments: arguments, directory: directory)
+        return try !search.run(silenceMilliseconds: Self.searchMillisecondsMax).output.isEmpty
     }
 
     /// Unpacks some of the items in the stream that `write` sends.

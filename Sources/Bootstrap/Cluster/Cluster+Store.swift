@@ -88,7 +88,9 @@ extension Cluster {
             } catch {
                 if self.clock.steady() - said > .seconds(5) {
                     said = self.clock.steady()
-                    let remedy = "start the other control planes; if they are lost for good, run `martlet recover`"
+                    let remedy =
+                        "start the other control planes; if one was restored from a backup, join it anew; if they are "
+                        + "lost for good, run `martlet recover`"
                     self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
                 }
                 try await self.clock.sleep(for: Self.voterPollInterval)

@@ -76,6 +76,12 @@ extension ClusterOptions {
         return self.flags.filter { names.contains($0.key) }
     }
 
+    /// The settings of the cluster rather than of this machine, without the address at which it is reached.
+    var sharedFlags: [String: String] {
+        let all = self.controlPlaneFlags.merging(self.flags.filter { Self.clusterWideFlags.contains($0.key) }) { $1 }
+        return all.filter { !$0.key.hasPrefix("--control-plane-") }
+    }
+
     /// The options to which these flags of `martlet up` lead.
     init(flags: [String: String]) throws {
         do {

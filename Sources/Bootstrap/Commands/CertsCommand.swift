@@ -89,7 +89,8 @@ struct CertsCommand: AsyncParsableCommand {
 
     private static let rotationDiscussion = """
         In each stage all control planes restart their components, which interrupts the API for some seconds; \
-        containers go on. After an interruption, the command finishes that stage and does not begin the next.
+        containers go on. After an interruption, the command finishes that stage and does not begin the next. \
+        It needs a cluster of `martlet init`, which a cluster of `martlet up` can become.
         """
 
     /// Carries out a stage, and prints what `text` says about it.
@@ -99,7 +100,9 @@ struct CertsCommand: AsyncParsableCommand {
         text: (KeyRotation.Stage) -> String
     ) async throws {
         try await KeyRotation(options).advance(subject, now: SystemWallClock().now()) { stage in
-            let again = stage == .retire ? "" : " Then run this command again."
+            let again =
+                stage == .retire
+                ? " Make a new backup now: older ones have the old key." : " Then run this command again."
             Console().line("Stage \(stage.rawValue) of \(KeyRotation.Stage.allCases.count): \(text(stage))\(again)")
         }
     }
@@ -122,7 +125,7 @@ struct CertsCommand: AsyncParsableCommand {
                         + "copy \(options.kubeconfigPath) again to where it is used."
                 case .sign:
                     "all nodes have certificates from the new CA. Copy \(options.kubeconfigPath) again, and have other "
-                        + "client certificates issued anew."
+                        + "client certificates issued anew. Join commands from before this rotation no longer work."
                 case .retire: "the old CA is no longer trusted."
                 }
             }

@@ -26,6 +26,8 @@ struct JoinCommand: AsyncParsableCommand {
     var discoveryTokenCaCertHash: [String] = []
     @Flag(help: "Run an API server and a member of the store, too.") var controlPlane = false
     @Option(help: "With --control-plane: the key of the uploaded certificates.") var certificateKey: String?
+    @Flag(help: "Join although the cluster's CA is not the one that this node knows, as after a restore.")
+    var trustNewCa = false
     @OptionGroup var cluster: ClusterFlags
     @OptionGroup var backup: BackupSchedule.Flags
     @OptionGroup var kubeadm: KubeadmFlags
@@ -88,6 +90,7 @@ struct JoinCommand: AsyncParsableCommand {
         guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
             return
         }
+        options.backupSchedule?.warnOfUnusableKey(on: console)
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
@@ -143,7 +146,13 @@ struct JoinCommand: AsyncParsableCommand {
         as options: ClusterOptions,
         logger: Logger
     ) async throws {
-        try keys.write(to: ClusterLayout(options).pki)
+        let layout = ClusterLayout(options)
+        if let former = try? SharedKeys(directory: layout.pki), former != keys {
+            // The former store, which moves aside next, is of no use without the keys of its Secrets.
+            let aside = try StoreDirectory(layout).aside(now: SystemWallClock().now())
+            try StoreDirectory.copyKeys(from: layout.pki, to: "\(aside)/pki")
+        }
+        try keys.write(to: layout.pki)
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
         try await withStepTimeout("the store at \(url)") {
             try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
@@ -157,10 +166,13 @@ struct JoinCommand: AsyncParsableCommand {
             try KeyFile.read("\(layout.pki)/ca.crt")
             ?? (try? ClientFlags.connection(layout.kubeletKubeconfig))?.certificateAuthorityPEM
         let known = Set(try PublicKeyPin.all(in: former ?? info.authorityPEM).map(\.hash))
-        guard try PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) }) else {
+        guard
+            try self.trustNewCa || PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) })
+        else {
             throw BootstrapError(
                 .badOption,
-                "this machine is in another cluster: `martlet reset` deletes that for good"
+                "this machine is in a cluster with another CA. If it is the same cluster, restored from a backup or "
+                    + "rotated while this node was off, add --trust-new-ca. Otherwise run `martlet leave` first"
             )
         }
         guard self.controlPlane || !layout.hasStore else {
@@ -197,11 +209,15 @@ struct JoinCommand: AsyncParsableCommand {
         }
         for node in nodes {
             let name = node.metadata.name
-            let remedy = "if that machine is gone, run `kubectl delete node \(name)`; otherwise choose another with"
             if name == own.nodeName {
                 guard !isKnown, node.readyCondition?.status == "True" else { continue }
-                throw BootstrapError(.badOption, "a Ready node has the name \(name): \(remedy) --node-name")
+                throw BootstrapError(
+                    .badOption,
+                    "a Ready node has the name \(name): if this machine is or replaces that node, repeat the command "
+                        + "once it is NotReady, in about a minute; otherwise choose another name with --node-name"
+                )
             } else if node.status.addresses.contains(where: { $0.address == own.nodeAddress }) {
+                let remedy = "if that machine is gone, run `kubectl delete node \(name)`; otherwise choose another with"
                 throw BootstrapError(.badOption, "node \(name) has the address \(own.nodeAddress): \(remedy) --node-ip")
             }
         }

@@ -20,7 +20,10 @@ struct RecoverCommand: AsyncParsableCommand {
         let membership = try StoreMembership(options, logger: self.logging.logger())
         let others = membership.others
         guard !others.isEmpty else {
-            throw BootstrapError(.badOption, "this is the only control plane: `martlet up --detach` starts it")
+            throw BootstrapError(
+                .badOption,
+                "this is the only control plane, with no quorum to lose: if it is stopped, run `martlet up --detach`"
+            )
         }
         let hasQuorum = try await console.step("looking for a quorum") {
             await membership.healthyCount(of: [options.storeClientURL] + others.map(\.url)) > 0
@@ -29,6 +32,14 @@ struct RecoverCommand: AsyncParsableCommand {
             throw BootstrapError(
                 .badOption,
                 "the store has a quorum, so nothing was changed: `kubectl delete node` removes a lost control plane"
+            )
+        }
+        if let name = await membership.othersWithAnotherCA().first {
+            throw BootstrapError(
+                .badOption,
+                "\(name) runs with a certificate that this control plane does not trust, so nothing was changed. If "
+                    + "it was restored from a backup, run `martlet stop` here, and the line from `martlet certs "
+                    + "upload` there. To go on with this control plane's data instead, stop \(name) first"
             )
         }
         let names = others.map(\.name).sorted()

@@ -19,7 +19,7 @@ struct RestoreCommand: AsyncParsableCommand {
             backup's cluster takes the name of the backup's node, to which those volumes are bound.
 
             The control plane is the store's only member; further ones join it. Address ranges, DNS domain, feature \
-            gates and the API server's flags are those of the backup.
+            gates, ingress and load balancer settings, and the API server's flags are those of the backup.
             """
     )
 
@@ -50,10 +50,15 @@ struct RestoreCommand: AsyncParsableCommand {
         flags["--node-name"] = plan.nodeName
         let options = try ClusterOptions(flags: flags)
         if options.endpoint != nil { try options.checkIsOnNetwork() }
+        try self.checkGivenFlags(own, against: options)
         if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
-            console.line("This machine takes the backup's node name \(plan.nodeName); --node-name chooses another.")
+            let reason = archive.volumes.isEmpty ? "; --node-name chooses another" : ", to which its volumes are bound"
+            console.line("This machine takes the backup's node name \(plan.nodeName)\(reason).")
         }
-        if let installed { try await self.confirmReplacing(installed, console: console, logger: logger) }
+        if let installed {
+            for line in Self.differences(of: archive, options, from: installed) { console.line(line) }
+            try await self.confirmReplacing(installed, console: console, logger: logger)
+        }
         try await Restoration(
             archive: archive,
             snapshot: snapshot,
@@ -84,10 +89,7 @@ struct RestoreCommand: AsyncParsableCommand {
 
     private func plan(_ archive: BackupArchive, own: ClusterOptions, installed: ClusterOptions?) throws -> RestorePlan {
         let layout = ClusterLayout(own)
-        // The one key that no rotation changes tells a cluster from a new one that was started on this machine.
-        let name = "\(ClusterAuthority.frontProxy.rawValue).key"
-        let isMember =
-            installed?.isWorker == true || (try? KeyFile.read("\(layout.pki)/\(name)")) == archive.keys.files[name]
+        let isMember = installed?.isWorker == true || archive.keys.isOfCluster(in: layout.pki)
         return try RestorePlan(
             formerName: archive.flags["--node-name"] ?? own.nodeName,
             givenName: self.cluster.nodeName == nil ? nil : own.nodeName,
@@ -96,6 +98,47 @@ struct RestoreCommand: AsyncParsableCommand {
             present: VolumeDirectory(root: layout.volumes).items(),
             replacesVolumes: self.volumes
         )
+    }
+
+    /// The names of the flags on the command line.
+    private var givenFlags: Set<Substring> {
+        Set(CommandLine.arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
+    }
+
+    /// Throws if the backup overrides a flag of the command line.
+    private func checkGivenFlags(_ own: ClusterOptions, against restored: ClusterOptions) throws {
+        let (given, asked) = (self.givenFlags, own.flags)
+        for (name, value) in restored.sharedFlags.sorted(by: { $0.key < $1.key }) where given.contains(name[...]) {
+            guard let wanted = asked[name], wanted != value else { continue }
+            throw BootstrapError(
+                .badOption,
+                "the backup has \(name) \(value), not \(wanted): leave the flag out. Nothing was changed"
+            )
+        }
+    }
+
+    /// Says how the backup's cluster differs from that of the control plane on this machine.
+    private static func differences(
+        of archive: BackupArchive,
+        _ restored: ClusterOptions,
+        from installed: ClusterOptions
+    ) -> [String] {
+        let pki = ClusterLayout(installed).pki
+        guard let keys = try? SharedKeys(directory: pki) else { return [] }
+        guard archive.keys.isOfCluster(in: pki) else {
+            return ["Warning: the backup is of another cluster than this one."]
+        }
+        let (before, after) = (installed.sharedFlags, restored.sharedFlags)
+        var lines = Set(before.keys).union(after.keys).sorted().filter { before[$0] != after[$0] }.map {
+            "The flag \($0) changes from \(before[$0] ?? "its default") to \(after[$0] ?? "its default")."
+        }
+        if keys.files["ca.key"] != archive.keys.files["ca.key"] {
+            lines.append(
+                "Warning: the backup has an older CA than the cluster. All kubeconfigs must be made anew, and every "
+                    + "other node must be stopped and joined again with --trust-new-ca."
+            )
+        }
+        return lines
     }
 
     /// Throws while other control planes go on with the cluster, which would then exist twice.
@@ -131,19 +174,16 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
         for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
-        if let path = options.backupSchedule?.keyFile, !Files.exists(path) {
-            console.line("Warning: scheduled backups fail until their key is in \(path).")
-        }
+        options.backupSchedule?.warnOfUnusableKey(on: console)
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         guard !others.isEmpty else { return }
         console.line(
             """
 
-            The backup has other nodes. Workers that still run come back by themselves if this machine has an address \
-            of a former control plane; else run `martlet stop` and the line of `martlet token create \
-            --print-join-command` on them. Delete those that are gone, and no others, so that their pods are replaced:
-
-            kubectl delete node \(others.joined(separator: " "))
+            The backup has other nodes: \(others.joined(separator: ", ")). Workers that still run come back by \
+            themselves if this machine has an address of a former control plane, and the CA is the same. Otherwise run \
+            `martlet stop` on each, and the line of `martlet token create --node-name NAME --print-join-command`. For \
+            a node that is gone for good, `kubectl delete node NAME` has its pods replaced.
             """
         )
     }
@@ -151,9 +191,11 @@ struct RestoreCommand: AsyncParsableCommand {
     /// The flags that describe this machine: those of the command line, and for the rest those of its present node.
     private func machineFlags(_ own: ClusterOptions, _ installed: ClusterOptions?) -> [String: String] {
         guard let installed else { return own.flags }
-        let given = Set(CommandLine.arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
-        let present = installed.flags
+        let (given, present) = (self.givenFlags, installed.flags)
         var flags = own.flags
+        // Without it, every node could read the TLS keys again.
+        let selector = "--ingress-node-selector"
+        if !given.contains(selector[...]) { flags[selector] = present[selector] }
         for name in own.flags.keys where !given.contains(name[...]) && !ClusterOptions.clusterWideFlags.contains(name) {
             flags[name] = present[name] ?? flags[name]
         }

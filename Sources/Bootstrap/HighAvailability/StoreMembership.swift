@@ -70,6 +70,23 @@ struct StoreMembership: Sendable {
         }
     }
 
+    /// The names of the other members that run with a store CA which this control plane does not trust.
+    func othersWithAnotherCA() async -> [String] {
+        var names: [String] = []
+        for (name, url) in self.others {
+            guard let endpoint = HTTPURL(origin: url)?.endpoint,
+                let http = try? HTTPClient(endpoint: endpoint, tls: self.tls, logger: self.logger)
+            else { continue }
+            do {
+                _ = try await http.execute(HTTPRequestHead(method: "GET", path: "/version"), timeout: .seconds(3))
+            } catch {
+                if (error as? TransportError)?.handshakeProblem == .untrustedCertificate { names.append(name) }
+            }
+            await http.shutdown()
+        }
+        return names
+    }
+
     /// Adds this machine as a learner, and makes its store directory. A learner does not count towards the quorum; it
     /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
     func join(at url: String, identity: ClusterIdentity) async throws {

@@ -126,6 +126,13 @@ package struct ClusterIdentity: Sendable {
                 throw BootstrapError(.file, "\(files): \(error). Copy it from a backup or another control plane")
             }
         }
+        guard !Files.exists("\(path).pub") else {
+            throw BootstrapError(
+                .file,
+                "\(path).key is missing: copy it from a backup or another control plane. To make a new key instead, "
+                    + "which invalidates all service account tokens, remove \(path).pub"
+            )
+        }
         let key = try await ServiceAccountKey()
         try KeyFile.write(key.privateKeyPEM, to: "\(path).key", mode: 0o600)
         try KeyFile.write(key.publicKeyPEM, to: "\(path).pub", mode: 0o644)

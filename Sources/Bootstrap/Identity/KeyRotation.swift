@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Core
+internal import Glibc
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -22,6 +23,8 @@ struct KeyRotation: Sendable {
     /// The generation of a control plane's shared keys.
     static let generationAnnotation = "martlet.io/keys-generation"
     private static let timeout = Duration.seconds(90)
+    /// The time after which a person at a terminal is told what the command waits for.
+    private static let silenceMax = Duration.seconds(10)
     private static let afterPublishing = "nodes follow when they are back: run this command again to finish"
 
     /// A CA or key that is rotated in stages. The value names it in the ConfigMap's annotations.
@@ -233,12 +236,17 @@ struct KeyRotation: Sendable {
     private func repeating<Value>(otherwise consequence: String, _ body: () async throws -> Value) async throws -> Value
     {
         let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.timeout
+        let (start, deadline) = (clock.steady(), clock.steady() + Self.timeout)
+        var hasExplained = false
         while true {
             do {
                 return try await body()
             } catch {
                 guard clock.steady() < deadline else { throw BootstrapError(.notReady, "\(error); \(consequence)") }
+                if !hasExplained, clock.steady() - start > Self.silenceMax, isatty(STDOUT_FILENO) == 1 {
+                    hasExplained = true
+                    Console().line("Waiting for up to \(Self.timeout): \(error)")
+                }
             }
             try await clock.sleep(for: .milliseconds(250))
         }

@@ -62,6 +62,12 @@ struct SharedKeys: Hashable, Sendable {
     /// The cluster CA's bundle.
     var authorityPEM: String { self.files["ca.crt"] ?? "" }
 
+    /// True if a `pki/` is of the same cluster, which the one key tells that no rotation changes.
+    func isOfCluster(in directory: String) -> Bool {
+        let name = "\(ClusterAuthority.frontProxy.rawValue).key"
+        return (try? KeyFile.read("\(directory)/\(name)")) == self.files[name]
+    }
+
     var generation: Int {
         get { self.files[Self.generationName].flatMap { Int($0) } ?? 0 }
         set { self.files[Self.generationName] = "\(newValue)" }

@@ -52,7 +52,8 @@ struct ClusterInfo {
             } catch let error as TransportError {
                 let remedy =
                     error.handshakeProblem == .untrustedCertificate
-                    ? "check this machine's clock, and use the address that `martlet init` printed"
+                    ? "check this machine's clock, and use a new line from `martlet token create "
+                        + "--print-join-command` with the address in it, since the CA may have been rotated"
                     : "check the address, the firewall, and that `martlet init` has run there"
                 let cause = error.dialingText
                 throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(cause)): \(remedy)")

@@ -44,6 +44,7 @@ struct RecoveryAdvice {
         return self.state?.hasUnfinished == true
             ? "the database has lost its checkpoint: move \(directory) away, and with \(unfinished) there as FILE run "
                 + "\(restore.dropLast()) --skip-hash-check`"
-            : "move \(directory) away, and restore a snapshot with \(restore)"
+            : "run `martlet restore FILE` with an archive of `martlet backup`; or "
+                + "move \(directory) away, and restore a snapshot with \(restore)"
     }
 }

@@ -121,7 +121,7 @@ struct HighAvailabilityTests {
             echo "== restored"
             cp -a $D/images $D/data; ip address flush up0; ip address add 192.0.2.9/24 dev up0
             $M restore $D/backup.tar $F --node-name other > $D/restore 2>&1 || cat $D/restore
-            $(tail -n 1 $D/restore) >/dev/null; k delete pods --all --force >/dev/null
+            k delete node -l 'kubernetes.io/hostname!=other' >/dev/null; k delete pods --all --force >/dev/null
             k get secret key -o jsonpath='{.data.a}{"\n"}'; api '' | jq -r '.items[].metadata.name' | missing
             api '?watch=1&resourceVersion=100000' | jq -r .object.code
             running() { k get pods -o jsonpath='{..spec.nodeName} {..phase}'; }

@@ -26,7 +26,7 @@ final class BackupTests {
 
     private func encrypted(_ plain: [UInt8]) throws -> [UInt8] {
         let file = try Descriptor(path: "\(self.root)/out", [.writeOnly, .create, .truncate])
-        let writer = try AgeFile.Writer(file, passphrase: Self.passphrase)
+        let writer = try AgeFile.Writer(file, passphrase: Self.passphrase, workFactor: 4)
         try plain.withUnsafeBytes(writer.write)
         try writer.finish()
         return try Files.read("\(self.root)/out")

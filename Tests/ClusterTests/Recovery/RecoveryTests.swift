@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Clusters that are restored, reset, run out of space and change their keys.
@@ -37,7 +38,11 @@ struct RecoveryTests {
         said() { "$@" 2>&1 | grep -E '^(The|This|Warning|Error|Nothing|/)' | sed -E "s,$D,,g; s/-[0-9]{10}/-TIME/"; }
         insert one; insert two; head -c 32 /dev/urandom | base64 > $D/key
         $M backup $D/plain.tar --data-dir $D/data >/dev/null
-        $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key >/dev/null
+        echo "== warned"
+        (cd $D/data/volumes/*/data; name=$(printf 'x%.0s' {1..200}); for _ in {1..21}; do mkdir $name; cd $name; done)
+        said $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key | sed -E 's/pvc-[-0-9a-f]+/V/'
+        said $M backup $D/key --data-dir $D/data --key-file $D/key; $M backup $D/plain.tar --data-dir $D/data | wc -l
+        said $M restore $D/plain.tar $F --ingress-http-port 8082
         echo "== in place"
         insert three; k delete statefulset db >/dev/null; $M stop $F >/dev/null
         said $M restore $D/plain.tar --data-dir $D/data; rows; ls $D/data/store.replaced-* | xargs
@@ -65,6 +70,12 @@ struct RecoveryTests {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.database),
             [
+                "warned": """
+                Warning: the volume V has paths of 4000 bytes or more, which were left out
+                Error: /key exists and is no backup: choose another name
+                2
+                Error: the backup has --ingress-http-port 80, not 8082: leave the flag out. Nothing was changed
+                """,
                 "in place": """
                 This stops first with its pods, and takes all objects back to the backup.
                 The former store and its keys are kept in /data/store.replaced-TIME.
@@ -90,7 +101,7 @@ struct RecoveryTests {
                 "elsewhere": """
                 Error: the backup's volumes are bound to the node first, and the node third could not use them: \
                 give --node-name first. Nothing was changed
-                This machine takes the backup's node name first; --node-name chooses another.
+                This machine takes the backup's node name first, to which its volumes are bound.
                 one two
                 node/first
                 """,
@@ -123,6 +134,36 @@ struct RecoveryTests {
             """#
         )
         KubectlScript.compare(output, ["full": "gave up\nstill\nwritten", "room": "back"])
+    }
+
+    /// The other nodes trust only keys that the backup does not have.
+    @Test(.long) func nodesJoinAgainAfterARestoreOfFormerCAs() throws {
+        let output = try IsolatedMachine.run(
+            #"""
+            . \#(Self.functions)
+            $M up $F --nodes 3 --control-planes 2 > $D/up 2>&1 || { cat $D/up; exit; }
+            own() { echo --state-dir $D/state/nodes/$1 --kubeconfig $D/data/nodes/$1/pki/admin.conf; }
+            at node-1 backup $D/before.tar >/dev/null
+            for subject in ca store-ca; do for _ in 1 2 3; do at node-1 certs rotate-$subject >/dev/null; done; done
+            for name in node-2 node-3; do at $name stop $(own $name) >/dev/null; done
+            echo "== restored"; at node-1 restore $D/before.tar --force | grep -o 'Warning: the backup has an older CA'
+            echo "== no split"; at node-2 recover --force | grep -o 'node-1 runs with a certificate'
+            join() { local name=$1 line=$2; shift 2; at $name ${line#martlet } --node-name $name $(own $name) "$@"; }
+            worker=$(at node-1 token create --node-name node-3 --print-join-command)
+            echo "== refused"; join node-3 "$worker" | grep -o 'add --trust-new-ca'
+            echo "== joined"
+            join node-3 "$worker" --trust-new-ca > $D/join || cat $D/join
+            join node-2 "$(at node-1 certs upload)" --trust-new-ca > $D/join || cat $D/join
+            export KUBECONFIG=$D/data/nodes/node-2/pki/admin.conf
+            for name in node-2 node-3; do eventually kubectl get --raw /api/v1/nodes/$name/proxy/healthz; done
+            ls $D/data/nodes/node-2/store.replaced-*/pki/encryption.yaml | wc -l
+            """#
+        )
+        let expected = [
+            "restored": "Warning: the backup has an older CA", "no split": "node-1 runs with a certificate",
+            "refused": "add --trust-new-ca", "joined": "ok\nok\n1",
+        ]
+        KubectlScript.compare(output, expected)
     }
 
     @Test func anInterruptedStageIsFinishedAndTheAccountKeyIsReplaced() throws {
