@@ -41,20 +41,29 @@ let optimizedForSize: Set<String> = [
     "Runtime", "Shim",
 ]
 
+/// Several times quicker than the default linker, gold.
+let linker = LinkerSetting.unsafeFlags(["-use-ld=lld"])
+
 /// Nothing looks up our symbols at run time (8 MB of names), and packed relocations spare each start reading 5 MB.
-let compact = ["-use-ld=lld", "-Xlinker", "--no-export-dynamic", "-Xlinker", "-zpack-relative-relocs"]
+let compact = ["-Xlinker", "--no-export-dynamic", "-Xlinker", "-zpack-relative-relocs"]
 
 func program(_ name: String, _ dependencies: [Target.Dependency], releaseFlags: [String] = []) -> Target {
     .executableTarget(
         name: name,
         dependencies: dependencies,
         swiftSettings: strict,
-        linkerSettings: [.unsafeFlags(compact + releaseFlags, .when(configuration: .release))]
+        linkerSettings: [linker, .unsafeFlags(compact + releaseFlags, .when(configuration: .release))]
     )
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: strict + [indexed])
+    .testTarget(
+        name: name,
+        dependencies: dependencies,
+        resources: resources,
+        swiftSettings: strict + [indexed],
+        linkerSettings: [linker]
+    )
 }
 
 /// On Linux the package manager looks for tests in the index of their sources. With this flag theirs is written even

@@ -14,8 +14,8 @@ export PATH=$PATH:/usr/sbin:/sbin PROGRAMS=${PROGRAMS:-.build/debug} time_limit=
 # The targets that are not for --unit, longest first so that none is left alone at the end. The largest are split by the
 # first letter of the suite.
 slow=(
-    'ClusterTests.[M-Z]' 'ClusterTests.[^M-Z]' 'StoreTests.[^M-Z]' 'StoreTests.[M-Z]' NodeTests APIServerTests
-    StoreSimulationTests
+    'ClusterTests.[^H-Z]' 'ClusterTests.[H-L]' 'ClusterTests.M' 'ClusterTests.[N-Z]' APIServerTests NodeTests
+    'StoreTests.[^M-Z]' 'StoreTests.[M-Z]' StoreSimulationTests
 )
 mapfile -t unit < <(cd Tests && ls -d -- *Tests | grep -vxF "$(printf '%s\n' "${slow[@]%%.*}")")
 

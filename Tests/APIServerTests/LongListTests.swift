@@ -3,6 +3,7 @@ import KubernetesAPI
 import NIOCore
 import Store
 import Synchronization
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -48,7 +49,10 @@ struct LongListTests {
         try await Self.withObjects(of: 16_000) { server in
             // The server's own writes go on meanwhile.
             let exact = "&resourceVersionMatch=Exact&resourceVersion=\(try await server.store.currentRevision())"
-            let queries = ["", "&labelSelector=half%3D1", "&limit=140", "&limit=70&labelSelector=half%3D1"]
+            let queries = LongTests.cases(
+                ["&limit=70&labelSelector=half%3D1", "", "&labelSelector=half%3D1", "&limit=140"],
+                few: 2
+            )
             for (form, query) in forms.flatMap({ form in queries.map { (form, $0) } }) {
                 let headers: HTTPHeaders = ["accept": form]
                 server.store.boundsPages.withLock { $0 = false }
@@ -127,7 +131,7 @@ struct LongListTests {
         return bytes
     }
 
-    @Test(arguments: ["application/json", "application/vnd.kubernetes.protobuf"])
+    @Test(arguments: LongTests.cases(["application/vnd.kubernetes.protobuf", "application/json"]))
     func showsOneStateHoweverLongItTakes(_ form: String) async throws {
         try await Self.withObjects(of: 80_000) { server in
             let before = try await server.send("GET", Self.path, headers: ["accept": form])

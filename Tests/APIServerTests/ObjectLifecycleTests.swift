@@ -1,4 +1,5 @@
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 import Wire
@@ -192,7 +193,7 @@ struct ObjectLifecycleTests {
         }
     }
 
-    @Test func anObjectMayHaveThousandsOfOwners() async throws {
+    @Test(.long) func anObjectMayHaveThousandsOfOwners() async throws {
         try await TestServer.run { server in
             func owner(_ number: Int) -> String {
                 #"{"apiVersion":"v1","kind":"ConfigMap","name":"o\#(number)","uid":"u\#(number)"}"#

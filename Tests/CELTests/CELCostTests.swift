@@ -33,9 +33,9 @@ struct CELCostTests {
     func stops() throws {
         let inner = "list.all(a, list.all(b, list.all(c, list.all(d, list.all(e, a + b + c + d + e >= 0)))))"
         for text in [inner, "\(inner) || true", "[1].exists(x, \(inner)) || true"] {
-            let outcome = try Self.outcome(text)
+            let outcome = try Self.outcome(text, limit: 20_000)
             #expect(outcome.result == .failure(.costLimitExceeded))
-            #expect(outcome.cost <= CELProgram.callCostLimit + 200)
+            #expect(outcome.cost <= 20_200)
         }
         #expect(try Self.outcome("map.a.b == 1", limit: 4).result == .success(.bool(true)))
         #expect(try Self.outcome("map.a.b == 1", limit: 3).result == .failure(.costLimitExceeded))

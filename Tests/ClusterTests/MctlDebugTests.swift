@@ -4,6 +4,10 @@ import Testing
 /// `mctl debug` beside `kubectl debug`: the same pods and containers, words and errors.
 @Suite(.serialized)
 struct MctlDebugTests {
+    private static let profiles = LongTests.cases([
+        "netadmin", "legacy", "general", "baseline", "restricted", "sysadmin",
+    ])
+
     @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func theSameIsMade() throws {
         let output = try IsolatedMachine.run(
             MctlStreamTests.start + """
@@ -28,7 +32,7 @@ struct MctlDebugTests {
                 # Only the specs of the copies are compared: they need not run.
                 k cordon $node >/dev/null
                 echo "== copies"
-                for profile in legacy general baseline netadmin restricted sysadmin; do
+                for profile in \(Self.profiles.joined(separator: " ")); do
                     both rich --copy-to=@-$profile --profile=$profile --image=$image -c d --env=A=b -- sh -c 'exit 0'
                     diff <(made pod/k-$profile copy) <(made pod/m-$profile copy)
                 done
@@ -44,13 +48,13 @@ struct MctlDebugTests {
                 both @-change --copy-to=@-replaced --replace --image=$image --profile=general
                 k get pod k-change m-change | sort
                 echo "== ephemeral"
-                for profile in legacy general baseline netadmin restricted sysadmin; do
+                for profile in \(Self.profiles.joined(separator: " ")); do
                     both rich --profile=$profile --image=$image -c @-$profile --target=c --env=A=b -- sh -c 'exit 0'
                 done
                 both rich --image=$image --profile=general --custom=$D/custom.json
                 made pod/rich ephemeral
                 echo "== node"
-                for profile in legacy general baseline netadmin restricted sysadmin; do
+                for profile in \(Self.profiles.joined(separator: " ")); do
                     both node/$node --profile=$profile --image=$image -c @ --quiet -- sh -c 'exit 0'
                 done
                 kubectl get pods -o json | python3 $D/spec.py nodes
@@ -91,8 +95,12 @@ struct MctlDebugTests {
                 """,
             "\(output["copies"] ?? "")"
         )
-        #expect(output["ephemeral"] == "14 containers, 7 pairs", "\(output["ephemeral"] ?? "")")
-        #expect(output["node"] == "12 pods, 6 pairs", "\(output["node"] ?? "")")
+        let count = Self.profiles.count
+        #expect(
+            output["ephemeral"] == "\(2 * count + 2) containers, \(count + 1) pairs",
+            "\(output["ephemeral"] ?? "")"
+        )
+        #expect(output["node"] == "\(2 * count) pods, \(count) pairs", "\(output["node"] ?? "")")
         let attached = "got typed\nstatus 0\nslow typed\nstatus 0"
         #expect(output["attached"] == "\(attached)\n\(attached)", "\(output["attached"] ?? "")")
         let all = Array(repeating: "1", count: 18).joined(separator: " ")

@@ -143,7 +143,8 @@ struct MctlForwardTests {
 
     private static let copying = """
         mkdir -p $D/tree/sub/deep $D/tree/empty; cd $D
-        head -c 3000000 /dev/urandom > tree/big; echo text > tree/sub/deep/text; echo odd > "tree/sub/ä b"
+        head -c \(LongTests.size(300_000, long: 3_000_000)) /dev/urandom > tree/big
+        echo text > tree/sub/deep/text; echo odd > "tree/sub/ä b"
         ln -s ../big tree/sub/link; chmod 751 tree/sub/deep/text; touch -d @1000000000 tree/big
         long=$(printf 'n%.0s' $(seq 150)); echo long > tree/$long
         k exec pod -- sh -c 'busybox mkdir /k /m; for t in mkdir test; do busybox ln -s busybox /bin/$t; done'

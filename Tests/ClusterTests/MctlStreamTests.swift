@@ -91,7 +91,7 @@ struct MctlStreamTests {
                 KUBECONFIG=$own
                 echo $tried; tried=
                 echo "== bytes"
-                head -c 20000000 /dev/urandom > $D/big; sum=$(sha256sum < $D/big)
+                head -c \(StreamTests.sizeBytes) /dev/urandom > $D/big; sum=$(sha256sum < $D/big)
                 echo typed | m exec -i pod -- cat
                 [ "$(timeout 60 $MCTL exec -i pod -- cat < $D/big | sha256sum)" = "$sum" ] && echo same
                 [ "$(timeout 60 $MCTL exec -i pod -- sha256sum < $D/big)" = "$sum" ] && echo same

@@ -19,7 +19,7 @@ struct StreamTests {
         """
 
     /// The size of a large transfer: more than the windows and queues on its way hold.
-    private static let sizeBytes = LongTests.areWanted ? 100_000_000 : 5_000_000
+    static let sizeBytes = LongTests.size(3_000_000, long: 100_000_000)
 
     private static let cluster = SharedCluster(
         start: Self.start,

@@ -2,6 +2,7 @@ import Controllers
 import Core
 import KubernetesAPI
 import KubernetesClient
+import TestSupport
 import Testing
 import Wire
 
@@ -152,7 +153,7 @@ struct JobTests {
         #expect(simulation.world.list(CoreV1.Pod.self).isEmpty)
     }
 
-    @Test func aThousandJobsFailAtOnce() {
+    @Test(.long) func aThousandJobsFailAtOnce() {
         var simulation = Simulation([JobController()])
         for name in (0..<1000).map({ "work-\($0)" }) {
             simulation.create(

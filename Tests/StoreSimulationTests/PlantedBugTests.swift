@@ -6,7 +6,7 @@ import Testing
     /// After how many runs each bug must have been found.
     private static let seedsMax: UInt64 = 12
 
-    @Test(arguments: PlantedBug.allCases) func isFound(bug: PlantedBug) throws {
+    @Test(arguments: LongTests.cases(PlantedBug.allCases, few: 2)) func isFound(bug: PlantedBug) throws {
         for seed in 1...Self.seedsMax {
             guard let violation = try bug.violation(seed: seed) else { continue }
             print("\(bug.rawValue), found with seed \(seed): \(violation)")
@@ -16,7 +16,7 @@ import Testing
     }
 
     /// Where more is done than to plant the bug, the rest alone does no harm: it is the bug that is found.
-    @Test(arguments: LongTests.cases(1...3 as ClosedRange<UInt64>))
+    @Test(.long, arguments: 1...3 as ClosedRange<UInt64>)
     func whatGoesWithABugDoesNoHarm(seed: UInt64) throws {
         let replaced = try OldTermScenario.violation(seed: seed, isBug: false)
         #expect(replaced == nil)

@@ -10,6 +10,9 @@ package enum LongTests {
         Self.areWanted ? Array(all) : Array(all.prefix(few))
     }
 
+    /// The size or count with which a costly test works: `long` in `make test-long`, and otherwise `quick`.
+    package static func size(_ quick: Int, long: Int) -> Int { Self.areWanted ? long : quick }
+
     /// The seeds that the variables `<prefix>_SEED` (the first) and `<prefix>_SEEDS` (how many) ask for, if one is set.
     package static func seeds(fromEnvironment prefix: String) -> [UInt64]? {
         let environment = ProcessInfo.processInfo.environment
@@ -21,6 +24,7 @@ package enum LongTests {
 }
 
 extension Trait where Self == ConditionTrait {
-    /// Marks a test that needs minutes by nature, or that waits for a long period of real time.
+    /// Marks a test that needs minutes by nature, that waits for a long period of real time, or that repeats a scenario
+    /// of `make test` at great cost with another fault, peer or size.
     package static var long: Self { .enabled(if: LongTests.areWanted, "make test-long runs it") }
 }

@@ -1,6 +1,7 @@
 import APIServer
 import Foundation
 import KubernetesAPI
+import TestSupport
 import Testing
 import Transport
 
@@ -63,7 +64,7 @@ struct AuditTests {
         return FileManager.default.contents(atPath: path) ?? Data()
     }
 
-    @Test func requestsThatAreOverAreForgotten() async throws {
+    @Test(.long) func requestsThatAreOverAreForgotten() async throws {
         let value = String(repeating: "v", count: 900_000)
         let object = #"{"metadata":{"generateName":"a"},"data":{"k":"\#(value)"}}"#
         _ = try await self.log({ APIServer.AuditConfiguration(policy: Self.policy, path: $0) }) { server in

@@ -12,7 +12,7 @@ import Transport
 struct KubectlVersionTests {
     private static let sessions = KubectlSession.read(KubectlSessions.writing + "\n" + KubectlSessions.reading)
 
-    @Test(.needs(TestTools.debianKubectl)) func debiansDoesItsWork() async throws {
+    @Test(.long, .needs(TestTools.debianKubectl)) func debiansDoesItsWork() async throws {
         let program = KubectlProgram(path: TestTools.debianKubectl)
         try await Self.run(program, try #require(try await program.minor()))
     }

@@ -127,7 +127,7 @@ struct MultiNodeTests {
     }
 
     /// The command is killed as it reports each step; the cluster goes on writing, and the same command ends the join.
-    @Test(.isolatedMachine) func anInterruptedJoinIsRepeated() throws {
+    @Test(.long, .isolatedMachine) func anInterruptedJoinIsRepeated() throws {
         let worker = LongTests.cases(["'TLS bootstrap'", "discovery", "'pod CIDR'"])
         let controlPlane = LongTests.cases(["'store member'", "discovery", "quorum"])
         let output = try IsolatedMachine.run(
@@ -186,7 +186,7 @@ struct MultiNodeTests {
     }
 
     /// Such a node does not wait for its pod CIDR, which must not count as a change when it comes.
-    @Test(.isolatedMachine) func nodesJoinWithoutAPodNetwork() throws {
+    @Test(.long, .isolatedMachine) func nodesJoinWithoutAPodNetwork() throws {
         let output = try IsolatedMachine.run(
             Self.hosts + #"""
                 [ ! -d /etc/cni ] || mount -t tmpfs none /etc/cni

@@ -12,8 +12,8 @@ enum RuntimeUnderTest: CaseIterable, Sendable {
     /// As it calls itself.
     var name: String { self == .martlet ? "martlet" : "containerd" }
 
-    /// Those that this machine has. containerd with its own shim checks only the tests, so it is for `make test-long`.
-    static let present = LongTests.cases([Self.martlet, .containerdWithMartletsShim, .containerd], few: 2)
+    /// Those that this machine has. `make test` tries Martlet's shim under containerd in `ContainerdTests` only.
+    static let present = LongTests.cases([Self.martlet, .containerdWithMartletsShim, .containerd])
         .filter { $0 == .martlet || ContainerdFixture.isPossible }
 
     /// Runs one with the busybox image; nothing may be left of Martlet's at the end.

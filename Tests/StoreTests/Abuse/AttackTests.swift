@@ -13,6 +13,7 @@ import Testing
 struct AttackTests {
     /// More than a server under attack may need; an attack that is let through costs several times that.
     private static let growthBytesMax = 256 << 20
+    private static let roundsCount = LongTests.size(1, long: 3)
 
     private final class Rounds: Sendable {
         private let rounds = Mutex(0)
@@ -40,16 +41,16 @@ struct AttackTests {
         let rounds = Rounds()
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-                for _ in 0..<3 {
+                for _ in 0..<Self.roundsCount {
                     try await attack.run(against: process.port) {
                         // The last is held until the neighbour has had enough of it.
-                        guard rounds.didRun() == 3, !attack.isAnsweredByClosing else { return }
+                        guard rounds.didRun() == Self.roundsCount, !attack.isAnsweredByClosing else { return }
                         try await untilCancelled()
                     }
                 }
             }
             var writes = 0
-            while writes < 100 || rounds.count < 3 {
+            while writes < LongTests.size(20, long: 100) || rounds.count < Self.roundsCount {
                 let outcome = try await store.put([UInt8(writes & 7)], [1], expectedModRevision: nil)
                 if case .stored = outcome { writes += 1 } else { Issue.record("not stored") }
             }

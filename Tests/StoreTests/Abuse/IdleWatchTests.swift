@@ -21,7 +21,7 @@ struct IdleWatchTests {
     private static func key(_ number: Int) -> [UInt8] { Array("/idle/\(number)".utf8) }
 
     /// Few streams with many watches each, and many streams with few: on ten connections.
-    @Test(arguments: LongTests.cases([1_000, 10])) func othersAreServedBesideThem(streamsCount: Int) async throws {
+    @Test(.long, arguments: [1_000, 10]) func othersAreServedBesideThem(streamsCount: Int) async throws {
         let directory = try TemporaryDirectory()
         let process = try await MartletProcess.start(dataDirectory: directory.path)
         _ = try await process.store.put([1], [1], expectedModRevision: nil)

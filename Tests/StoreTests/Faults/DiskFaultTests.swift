@@ -41,7 +41,7 @@ struct DiskFaultTests {
         return cluster
     }
 
-    @Test(arguments: LongTests.cases(Role.allCases)) func aSlowDiskHoldsNobodyUp(_ role: Role) async throws {
+    @Test(.long, arguments: Role.allCases) func aSlowDiskHoldsNobodyUp(_ role: Role) async throws {
         try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, ledger in
             let disk = try #require(try await role.pick(cluster).disk)
             try disk.become(.slow(milliseconds: 150))
@@ -51,7 +51,7 @@ struct DiskFaultTests {
         }
     }
 
-    @Test(arguments: Role.allCases, LongTests.cases(Call.allCases))
+    @Test(arguments: LongTests.cases(Role.allCases), LongTests.cases(Call.allCases))
     func aBrokenDiskEndsItsMemberAlone(_ role: Role, _ call: Call) async throws {
         try await StoreFaultTests.withClients(Self.makeCluster()) { cluster, ledger in
             let member = try await role.pick(cluster)

@@ -15,7 +15,7 @@ struct StoreFaultTests {
         case killed, deafUnawares, paused, deaf
     }
 
-    @Test(arguments: LongTests.cases(Fault.allCases, few: 2))
+    @Test(arguments: LongTests.cases(Fault.allCases))
     func aLeaderThatIsLostIsReplacedAndComesBack(_ fault: Fault) async throws {
         try await Self.withClients { cluster, ledger in
             let leader = try await cluster.leader()
@@ -43,7 +43,7 @@ struct StoreFaultTests {
         }
     }
 
-    @Test func aLeadThatIsHandedOnConfusesNobody() async throws {
+    @Test(.long) func aLeadThatIsHandedOnConfusesNobody() async throws {
         try await Self.withClients { cluster, ledger in
             for _ in 0..<4 {
                 let leader = try await cluster.leader()
