@@ -60,6 +60,7 @@ struct MctlForwardTests {
             # Whoever runs the tests may have had signals ignored, which programs inherit: nobody ignores this one.
             end() { kill -KILL $(cat /proc/$1/task/$1/children) $1; wait $1; } 2>/dev/null
             take() {
+                rm -f $D/taken
                 python3 -c "import signal,socket
             for f, a in ((socket.AF_INET, '127.0.0.1'), (socket.AF_INET6, '::1')):
                 s = socket.socket(f); s.bind((a, $1)); s.listen(); globals()['s' + a] = s

@@ -42,7 +42,7 @@ struct RecoveryTests {
         (cd $D/data/volumes/*/data; name=$(printf 'x%.0s' {1..200}); for _ in {1..21}; do mkdir $name; cd $name; done)
         said $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key | sed -E 's/pvc-[-0-9a-f]+/V/'
         said $M backup $D/key --data-dir $D/data --key-file $D/key; $M backup $D/plain.tar --data-dir $D/data | wc -l
-        said $M restore $D/plain.tar $F --ingress-http-port 8082
+        said $M restore $D/plain.tar $F --cluster-domain other.test
         echo "== in place"
         insert three; k delete statefulset db >/dev/null; $M stop $F >/dev/null
         said $M restore $D/plain.tar --data-dir $D/data; rows; ls $D/data/store.replaced-* | xargs
@@ -74,7 +74,8 @@ struct RecoveryTests {
                 Warning: the volume V has paths of 4000 bytes or more, which were left out
                 Error: /key exists and is no backup: choose another name
                 2
-                Error: the backup has --ingress-http-port 80, not 8082: leave the flag out. Nothing was changed
+                Error: the backup has --cluster-domain cluster.local, not other.test: leave the flag out. \
+                Nothing was changed
                 """,
                 "in place": """
                 This stops first with its pods, and takes all objects back to the backup.

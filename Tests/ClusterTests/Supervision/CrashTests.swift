@@ -49,7 +49,8 @@ struct CrashTests {
 
                 echo "== loop"
                 k run looping $image --annotations martlet.io/endless-loop=scheduler
-                until_true skipped pod/looping; reported Pod looping scheduler SchedulerMachine
+                # The signal comes at any instruction, and not from every one can the stack be unwound.
+                until_true skipped pod/looping; reported Pod looping scheduler backtrace
                 grep -l '^cause: .*CPU time limit exceeded' $D/data/crashes/*.txt | wc -l
                 runs last
 
