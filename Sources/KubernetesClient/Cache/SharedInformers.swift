@@ -28,7 +28,7 @@ package final class SharedInformers: Sendable {
         var syncWaiters: [CheckedContinuation<Void, Never>] = []
     }
 
-    /// How long the cache remembers that an object was deleted, at least: several times the timeout of a request.
+    /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
 
     /// By which all is read.

@@ -7,7 +7,7 @@ internal import Wire
 package struct EventCorrelator: Sendable {
     /// Events remembered.
     package static let entriesMax = 4096
-    /// How long the API server keeps an event after its last change, by default. Older ones need not be remembered.
+    /// The API server's default time to live of an event after its last change. Older ones need not be remembered.
     private static let lifetime = Duration.seconds(3600)
     /// After so many observations the expired events are forgotten.
     private static let sweepInterval = 64
