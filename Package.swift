@@ -256,7 +256,7 @@ let package = Package(
             swiftSettings: strict
         ),
         tests("FuzzTests", ["Fuzzing"], resources: [.copy("Corpus")]),
-        tests("CoreTests", ["Core"]),
+        tests("CoreTests", ["Core", "TestSupport"]),
         tests("CELTests", ["Core", "CEL"]),
         tests("WireTests", ["Wire"]),
         tests(

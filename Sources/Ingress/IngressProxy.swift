@@ -143,7 +143,7 @@ package struct IngressProxy: Sendable {
     private func report(_ problem: String, to events: EventRecorder) {
         self.logger.warning("failed to serve all routes", metadata: [LogKey.error: "\(problem)"])
         // As the kubelet names its Node.
-        let node = CoreV1.ObjectReference { ($0.kind, $0.name, $0.uid) = ("Node", self.nodeName, self.nodeName) }
+        let node = CoreV1.ObjectReference(node: self.nodeName)
         events.record(node, .warning, reason: "FailedToServeIngress", message: problem)
     }
 }

@@ -56,9 +56,7 @@ struct HostileInputTests {
 
     @Test func longRunsOfMarksAreRefusedInProtobufAndInTokens() throws {
         let marks = String(repeating: "\u{301}", count: 129)
-        let map = CoreV1.ConfigMap { $0.data = ["k": marks] }.underlying.protobuf()
-        // An envelope without a kind, whose field 2 is the object.
-        let body = Array("k8s\0".utf8) + [0x12, UInt8(map.count & 127 | 128), UInt8(map.count >> 7)] + map
+        let body = Self.enveloped(CoreV1.ConfigMap { $0.data = ["k": marks] }.underlying)
         let error = #expect(throws: StatusError.self) { try ProtobufBody.decode(body, as: CoreV1.ConfigMap.schema) }
         #expect(error?.status.message.contains("combining marks") == true)
         func token(_ name: String) -> String {
@@ -66,6 +64,41 @@ struct HostileInputTests {
             return ["{}", claims, "signature"].map { Base64.encodeURL(Array($0.utf8)) }.joined(separator: ".")
         }
         #expect(TokenText.isExcessive(token(marks)) && !TokenText.isExcessive(token("plain")))
+    }
+
+    @Test func deleteOptionsInProtobufAreCheckedLikeOtherBodies() async throws {
+        let options = MetaV1.DeleteOptions { $0.propagationPolicy = String(repeating: "\u{301}", count: 129) }
+        let body = Self.enveloped(options.underlying)
+        let request = ServerRequest(
+            method: "DELETE",
+            target: self.configMaps + "/a",
+            headers: ["content-type": "application/vnd.kubernetes.protobuf"],
+            time: Instant(nanosecondsSinceEpoch: 0)
+        ) { body }
+        let error = await #expect(throws: StatusError.self) { try await DeletionRequest(request) }
+        #expect(error?.status.message.contains("combining marks") == true)
+    }
+
+    @Test(arguments: [JSONValue.object(JSONObject()), .null]) func theObjectsInListsAreCounted(_ element: JSONValue) {
+        let half = JSONValue.array(Array(repeating: element, count: 50_000))
+        let numbers = JSONValue.array(Array(repeating: .integer(1), count: 100_001))
+        #expect((["a": half, "b": half, "c": numbers] as JSONValue).excess == nil)
+        let more: JSONValue = ["a": half, "b": half, "c": [element]]
+        #expect(more.excess == "its lists have more than 100000 objects")
+    }
+
+    @Test func theObjectsInListsAreCountedInProtobuf() {
+        let pod = CoreV1.Pod { $0.spec.tolerations = Array(repeating: CoreV1.Toleration(), count: 100_001) }
+        let body = Self.enveloped(pod.underlying)
+        let error = #expect(throws: StatusError.self) { try ProtobufBody.decode(body, as: CoreV1.Pod.schema) }
+        #expect(error?.status.message.contains("more than 100000 objects") == true)
+    }
+
+    /// An envelope without a kind, whose field 2 is the object. Its length is a varint, padded to three bytes.
+    private static func enveloped(_ object: Message) -> [UInt8] {
+        let (bytes, more) = (object.protobuf(), 128)
+        let length = [bytes.count & 127 | more, bytes.count >> 7 & 127 | more, bytes.count >> 14].map { UInt8($0) }
+        return Array("k8s\0".utf8) + [0x12] + length + bytes
     }
 
     @Test func aLongKeyIsNotRepeatedForEveryValueBelowIt() async throws {

@@ -1,5 +1,5 @@
 import Core
-import Foundation
+import TestSupport
 import Testing
 
 struct WallClockTests {
@@ -19,13 +19,8 @@ struct WallClockTests {
 
     /// With the standard library's sleep (Swift 6.3.1), these keep ten megabytes for an hour.
     @Test func cancelledLongSleepsKeepNoMemory() async throws {
-        let before = try Self.residentPages()
+        let before = try ResidentMemory.bytes()
         for _ in 0..<20_000 { _ = await self.cancelledSleep(for: .seconds(3600)) }
-        #expect((try Self.residentPages() - before) * Int(getpagesize()) < 3_000_000)
-    }
-
-    private static func residentPages() throws -> Int {
-        let fields = try String(contentsOfFile: "/proc/self/statm", encoding: .utf8).split(separator: " ")
-        return try #require(Int(fields[1]))
+        #expect(try ResidentMemory.bytes() - before < 3_000_000)
     }
 }

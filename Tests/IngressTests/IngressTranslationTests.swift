@@ -114,6 +114,15 @@ struct IngressTranslationTests {
         #expect(scene.translate().whole.addresses == ["192.0.2.9"])
     }
 
+    @Test func anIngressIsToldThatNoNodeServesIt() throws {
+        var scene = try Scene()
+        try scene.ingress("web", "rules: [\(Scene.rule("web.test", Scene.path("/", to: "a")))]")
+        scene.ports.nodes = try LabelSelector("edge")
+        #expect(scene.translate().problems == ["web": ["NoIngressNode status.loadBalancer"]])
+        try scene.add(CoreV1.Node.self, #"metadata: {name: edge, labels: {edge: ""}}"#)
+        #expect(scene.translate().problems == ["web": []])
+    }
+
     @Test func aLargeTableIsPublishedInParts() async throws {
         var table = RoutingTable(keyPairs: ["default/large": String(repeating: "x", count: 1_100_000)])
         table.edit(port: 443, isTLS: true) { _ in }

@@ -32,14 +32,7 @@ final class MartletProcess: Sendable {
 
     /// The memory it has now.
     var residentBytes: Int {
-        get throws {
-            let text = try String(contentsOfFile: "/proc/\(self.process.processIdentifier)/status", encoding: .utf8)
-            let line = text.split(separator: "\n").first { $0.hasPrefix("VmRSS:") }
-            guard let kibibytes = line?.split(whereSeparator: { !$0.isNumber }).first.flatMap({ Int($0) }) else {
-                throw NotStarted()
-            }
-            return kibibytes << 10
-        }
+        get throws { try ResidentMemory.bytes(of: self.process.processIdentifier) }
     }
 
     /// Starts it and returns once it answers.

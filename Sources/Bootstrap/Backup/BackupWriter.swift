@@ -9,6 +9,8 @@ internal import Store
 struct BackupWriter {
     /// The size of a part of the volumes, which is held in memory.
     private static let partBytes = 4 << 20
+    /// The start of the name of an unfinished archive, whose writer holds its lock. Its snapshot has `.db` added.
+    private static let partialPrefix = ".martlet-partial-"
 
     let options: ClusterOptions
     let store: StoreMembership
@@ -22,28 +24,43 @@ struct BackupWriter {
     /// Writes the archive. The file comes to be as a whole, after it was read back, or not at all.
     /// - Returns: the archive, and warnings about its volumes.
     func write(to path: String) async throws -> (archive: BackupArchive, warnings: [String]) {
-        let tag = String(UInt32.random(in: 0 ... .max), radix: 36)
-        let partial = "\(path).\(tag).partial"
+        let directory = Files.parent(path)
+        self.removeLeftovers(in: directory)
+        let name = "\(Self.partialPrefix)\(String(UInt32.random(in: 0 ... .max), radix: 36))"
+        let partial = "\(directory)/\(name)"
         // Nothing that is not encrypted may lie where encrypted backups go, even for a moment.
-        let snapshot = self.key == nil ? "\(partial).db" : "\(self.layout.store).\(tag).db"
-        defer { for path in [snapshot, partial] { try? Files.remove(path) } }
+        let snapshot = self.key == nil ? "\(partial).db" : "\(self.layout.store)\(name).db"
+        let output = try Descriptor(path: partial, [.writeOnly, .create, .exclusive])
+        try output.lockWaiting()
+        defer { withExtendedLifetime(output) { for path in [snapshot, partial] { try? Files.remove(path) } } }
         let file = try Descriptor(path: snapshot, [.writeOnly, .create, .exclusive])
         try await self.store.withClient { try await $0.snapshot { try file.writeAll($0) } }
         let warnings: [String]
         do {
-            warnings = try self.pack(snapshot: snapshot, to: partial)
+            warnings = try self.pack(snapshot: snapshot, to: output)
         } catch let error as ArchiveError {
             throw BootstrapError(.file, "\(path): \(error)")
         }
         let archive = try BackupArchive(path: partial, key: self.key, unpackingSnapshotTo: snapshot)
         try Files.rename(partial, to: path)
-        try Descriptor(path: Files.parent(path), [.readOnly, .directory]).sync()
+        try Descriptor(path: directory, [.readOnly, .directory]).sync()
         return (archive, warnings)
     }
 
+    /// Removes the files of backups that were interrupted. A failure to do so is no reason to make no backup.
+    private func removeLeftovers(in directory: String) {
+        for name in (try? Files.names(in: directory)) ?? []
+        where name.hasPrefix(Self.partialPrefix) && !name.hasSuffix(".db") {
+            let path = "\(directory)/\(name)"
+            guard (try? Descriptor(path: path, [.writeOnly, .noFollow, .nonblocking]).lock()) == true else { continue }
+            for leftover in ["\(self.layout.store)\(name).db", "\(path).db", path] {
+                try? Files.remove(leftover)
+            }
+        }
+    }
+
     /// Keys and volumes are read after the snapshot, so that none is missing which the snapshot refers to.
-    private func pack(snapshot: String, to path: String) throws -> [String] {
-        let output = try Descriptor(path: path, [.writeOnly, .create, .exclusive])
+    private func pack(snapshot: String, to output: Descriptor) throws -> [String] {
         let encrypted = try self.key.map { try AgeFile.Writer(output, passphrase: $0.passphrase) }
         let tar = try TarWriter { try encrypted?.write($0) ?? output.writeAll($0) }
         let now = (Int(SystemWallClock().now().secondsSinceEpoch), 0)

@@ -68,15 +68,10 @@ struct Restoration {
     }
 
     private func replace(_ store: StoreDirectory, as options: ClusterOptions, now: Instant) throws {
-        let (layout, aside) = (ClusterLayout(options), store.aside(now: now))
-        if Files.exists(layout.pki) {
-            // The former store is of no use without the keys that its Secrets are encrypted with.
-            try StoreDirectory.copyKeys(from: layout.pki, to: "\(aside)/pki")
-            try SavedFlags(dataDirectory: aside).write(self.installed?.flags ?? [:])
-            try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
+        let layout = ClusterLayout(options)
+        if let aside = try store.retire(keys: layout.pki, flags: self.installed?.flags ?? [:], now: now) {
+            self.console.line("The former store and its keys are kept in \(aside).")
         }
-        try store.moveOut(to: aside)
-        if Files.exists(aside) { self.console.line("The former store and its keys are kept in \(aside).") }
         // With these flags `martlet up` refuses to start until there is a store again.
         try SavedFlags(dataDirectory: options.dataDirectory).write(self.flags)
         try OwnedDirectory.data(options).claim(flags: options.flags)

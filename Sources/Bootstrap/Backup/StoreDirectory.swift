@@ -22,6 +22,21 @@ struct StoreDirectory {
     /// The place where a new store is made before `adoptStaged` moves it in.
     var staging: String { self.prefix + Self.stagingName }
 
+    /// Moves the store aside, if there is one, with copies of the node's keys and flags: it is of no use without the
+    /// keys that its Secrets are encrypted with.
+    /// - Returns: the directory that has them; nil if there was nothing to keep.
+    @discardableResult
+    func retire(keys: String, flags: [String: String], now: Instant) throws -> String? {
+        let aside = self.aside(now: now)
+        if Files.exists(keys) {
+            try Self.copyKeys(from: keys, to: "\(aside)/pki")
+            try SavedFlags(dataDirectory: aside).write(flags)
+            try Descriptor(path: aside, [.readOnly, .directory]).syncFileSystem()
+        }
+        try self.moveOut(to: aside)
+        return Files.exists(aside) ? aside : nil
+    }
+
     /// The place for a store that is replaced now.
     func aside(now: Instant) -> String {
         let names = (now.secondsSinceEpoch...).lazy.map { "\(self.prefix)\(Self.asidePrefix)\($0)" }
@@ -47,7 +62,7 @@ struct StoreDirectory {
     }
 
     /// Copies a directory of small files, following links. Unlike `TreeCopy`, it can write to another file system.
-    static func copyKeys(from source: String, to target: String) throws {
+    private static func copyKeys(from source: String, to target: String) throws {
         try Files.makeDirectories(target, mode: 0o700)
         for name in try Files.names(in: source) {
             let path = "\(source)/\(name)"

@@ -5,12 +5,14 @@ internal import DNSMessages
 internal import Identity
 internal import Ingress
 internal import Kubelet
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import LocalVolumes
 internal import Logging
 internal import Proxy
 internal import Runtime
+internal import Wire
 
 /// The components that every node runs, the control plane's as well as a worker.
 struct NodeComponents: Sendable {
@@ -60,6 +62,9 @@ struct NodeComponents: Sendable {
                 let (client, host) = (self.registration.client, self.options.nodeName)
                 await Quarantine.current.report(through: client, host: host, logger: self.logger)
             }
+            if let board = self.supervisor.board {
+                group.addPart("crash events") { try await self.announceCrashes(on: board) }
+            }
             group.addPart("network configuration") {
                 while true {
                     try await self.clock.tick(every: Self.upkeepInterval)
@@ -70,6 +75,29 @@ struct NodeComponents: Sendable {
                 group.addPart("registration") { try await self.registration.keep(as: self.options) }
             }
             for try await _ in group {}
+        }
+    }
+
+    /// Records a Warning event on the Node for each crash of one of its processes, until the task is cancelled.
+    private func announceCrashes(on board: ProcessBoard) async throws {
+        let (client, name) = (self.registration.client, self.options.nodeName)
+        let events = EventRecorder(
+            client: client,
+            component: "martlet",
+            host: name,
+            clock: self.clock,
+            logger: self.logger
+        )
+        async let _ = events.run()
+        while true {
+            try await self.clock.tick(every: Self.upkeepInterval)
+            // An event is not sent twice, so it waits for an API server that has crashed to be back.
+            guard board.hasUnannouncedCrashes, (try? await client.get(CoreV1.Node.self, name: name)) != nil else {
+                continue
+            }
+            for summary in board.takeUnannouncedCrashes() {
+                events.record(CoreV1.ObjectReference(node: name), .warning, reason: "ProcessCrashed", message: summary)
+            }
         }
     }
 

@@ -43,7 +43,6 @@ struct InitCommand: AsyncParsableCommand {
         var options = try self.options()
         let (layout, console) = (ClusterLayout(options), Console())
         guard try await self.kubeadm.begin(Preflight(options: options), console: console) else { return }
-        options.backupSchedule?.warnOfUnusableKey(on: console)
         let saved = SavedFlags(dataDirectory: options.dataDirectory)
         try saved.write(options.flags)
         do {

@@ -90,7 +90,6 @@ struct JoinCommand: AsyncParsableCommand {
         guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
             return
         }
-        options.backupSchedule?.warnOfUnusableKey(on: console)
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
@@ -148,9 +147,8 @@ struct JoinCommand: AsyncParsableCommand {
     ) async throws {
         let layout = ClusterLayout(options)
         if let former = try? SharedKeys(directory: layout.pki), former != keys {
-            // The former store, which moves aside next, is of no use without the keys of its Secrets.
-            let aside = try StoreDirectory(layout).aside(now: SystemWallClock().now())
-            try StoreDirectory.copyKeys(from: layout.pki, to: "\(aside)/pki")
+            let flags = DirectoryMarker.read(in: options.dataDirectory)?.flags ?? [:]
+            try StoreDirectory(layout).retire(keys: layout.pki, flags: flags, now: SystemWallClock().now())
         }
         try keys.write(to: layout.pki)
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)

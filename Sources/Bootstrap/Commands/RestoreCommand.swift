@@ -174,7 +174,6 @@ struct RestoreCommand: AsyncParsableCommand {
         }
         let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
         for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
-        options.backupSchedule?.warnOfUnusableKey(on: console)
         let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
         guard !others.isEmpty else { return }
         console.line(

@@ -86,7 +86,6 @@ struct UpCommand: ParsableCommand {
         options.forcesNewCluster = self.forceNewCluster
         options.inheritsListener = listener != nil
         let (console, logger, hasSample) = (Console(), self.logging.logger(), self.sample)
-        options.backupSchedule?.warnOfUnusableKey(on: console)
         if let local = LocalCluster(options) {
             AsyncMain.run { try await local.start(console: console, withSample: hasSample) }
         }

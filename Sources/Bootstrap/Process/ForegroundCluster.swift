@@ -27,6 +27,7 @@ struct ForegroundCluster {
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.endpoint == nil ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
+        self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
         let board = try ProcessBoard()
         // Made before the forks, so that the ticks of all processes fall on the same moments.
         let clock = CoalescingClock.system

@@ -31,6 +31,9 @@ final class Supervisor: Sendable {
         self.state = Mutex(State(startEnds: startTime.map { clock.steady() + $0 }))
     }
 
+    /// The board that this process shares with the others of its node; nil for a component that runs alone.
+    var board: ProcessBoard? { self.process?.board }
+
     /// All is started.
     func didStart() {
         self.state.withLock { $0.startEnds = self.clock.steady() }

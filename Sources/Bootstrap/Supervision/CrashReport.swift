@@ -12,9 +12,18 @@ struct CrashReport {
     /// Code addresses, the innermost first. They are valid in the supervisor, too, from which the process was forked.
     var frames: [UInt]
     var suspects: [CrashSuspect]
+    /// True if the supervisor killed the process because its `Watchdog` expired.
+    var wasHung = false
 
     /// The signal with its meaning: `signal 4 (Illegal instruction)`.
-    var cause: String { "signal \(self.signal) (\(String(cString: strsignal(self.signal))))" }
+    var cause: String {
+        if self.wasHung { return "no heartbeat for \(Watchdog.timeoutSeconds) seconds" }
+        return "signal \(self.signal) (\(String(cString: strsignal(self.signal))))"
+    }
+
+    /// One sentence for an event, without a full stop. It names no object, since events of nodes are in the
+    /// namespace `default`, where others may read them.
+    var summary: String { "The process \(self.role.processName) was restarted after \(self.cause)" }
 
     /// The name of the report's file. Names sort by time.
     var fileName: String {
@@ -35,7 +44,7 @@ struct CrashReport {
         if self.frames.isEmpty {
             let hint =
                 switch self.signal {
-                case SIGKILL: "; the kernel's log says whether the OOM killer sent the signal"
+                case SIGKILL where !self.wasHung: "; the kernel's log says whether the OOM killer sent the signal"
                 case SIGSEGV: "; a thread has probably overflowed its stack"
                 default: ""
                 }

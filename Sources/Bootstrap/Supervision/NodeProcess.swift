@@ -15,6 +15,12 @@ struct NodeProcess: Sendable {
                 group.addPart("log rotation") {
                     try await LogRotation(path: ClusterLayout(options).logFile).follow(clock: clock)
                 }
+                group.addPart("heartbeat") {
+                    while true {
+                        self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])
+                        try await clock.tick(every: Watchdog.interval)
+                    }
+                }
                 group.addPart("cluster") {
                     try await self.runComponents(options) {
                         ProcessSupervisor.announceStart(of: self.role, on: self.board)

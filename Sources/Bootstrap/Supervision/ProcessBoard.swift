@@ -6,10 +6,13 @@ internal import Linux
 final class ProcessBoard: Sendable {
     /// The facts that one process writes about itself.
     struct Page: Sendable {
+        /// A value that changes for as long as the process runs its tasks: see `Watchdog`.
+        let heartbeat: SharedTexts
         private let readiness: SharedTexts
         private let components: SharedTexts
 
         fileprivate init() throws {
+            self.heartbeat = try SharedTexts()
             (self.readiness, self.components) = (try SharedTexts(), try SharedTexts())
         }
 
@@ -41,6 +44,10 @@ final class ProcessBoard: Sendable {
     let supervisor: Page
     /// The `ClusterIdentity.keys` that the API server runs with; empty until it has them.
     let keys: SharedTexts
+    /// The summaries of the latest crashes, the oldest first, which the supervisor writes.
+    let crashes: SharedTexts
+    /// The summaries for which the node's process has recorded an event.
+    private let announcedCrashes: SharedTexts
     private let api: Page
     private let controllers: Page
     private let node: Page
@@ -48,6 +55,7 @@ final class ProcessBoard: Sendable {
     /// A board for this process and those that it forks afterwards.
     init() throws {
         (self.supervisor, self.keys) = (try Page(), try SharedTexts())
+        (self.crashes, self.announcedCrashes) = (try SharedTexts(), try SharedTexts())
         (self.api, self.controllers, self.node) = (try Page(), try Page(), try Page())
     }
 
@@ -70,6 +78,15 @@ final class ProcessBoard: Sendable {
             for (name, life) in self[role].lives { health.append((name, failure ?? life.failure(now: now))) }
         }
         return health.sorted { $0.name < $1.name }
+    }
+
+    var hasUnannouncedCrashes: Bool { self.crashes.read() != self.announcedCrashes.read() }
+
+    /// The summaries of the crashes that no earlier call has returned. Only the node's process may call it.
+    func takeUnannouncedCrashes() -> [String] {
+        let (all, announced) = (self.crashes.read(), self.announcedCrashes.read())
+        self.announcedCrashes.write(all)
+        return all.filter { !announced.contains($0) }
     }
 
     /// Returns once `condition` holds. It is tested often at first, and ten times a second after a while.

@@ -5,14 +5,16 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 
-/// The parent of a node's processes: it forks them, restarts those that end, and writes their crash reports. It reads
-/// no object and opens no socket, so that nothing in the cluster can end it. If it is killed, the kernel kills them.
+/// The parent of a node's processes: it forks them, restarts those that end or hang, and writes their crash reports.
+/// It reads no object and opens no socket, so that nothing in the cluster can end it. If it is killed, the kernel kills
+/// them.
 ///
 /// State: the only thread of its process, see `ForkedProcess`.
 final class ProcessSupervisor {
     private struct Running {
         let role: ProcessRole
         let recorder: CrashRecorder
+        var watchdog = Watchdog()
         var wasAskedToStop = false
     }
 
@@ -70,6 +72,7 @@ final class ProcessSupervisor {
                 self.schedule.beginStop(status: 0, now: self.clock.steady())
             }
             while let exit = try reaper.nextExit() { self.ended(exit) }
+            self.killHungProcesses()
             if let stop = self.schedule.stop {
                 self.stopAll(byForce: self.clock.steady() >= stop.deadline)
             } else if self.schedule.isStarting, self.isReady {
@@ -87,7 +90,8 @@ final class ProcessSupervisor {
 
     private func wait(for reaper: Reaper) throws {
         let now = self.clock.steady()
-        let pause = min(LogRotation.interval, self.schedule.nextWake(now: now).map { $0 - now } ?? LogRotation.interval)
+        let longest = min(LogRotation.interval, Watchdog.interval)
+        let pause = min(longest, self.schedule.nextWake(now: now).map { $0 - now } ?? longest)
         var poller = Poller()
         _ = poller.add(reaper.descriptor, for: .reading)
         try poller.wait(milliseconds: Int32(max(0, pause.nanoseconds) / 1_000_000) + 1)
@@ -109,6 +113,13 @@ final class ProcessSupervisor {
             self.logger.error("failed to start a process", metadata: [LogKey.error: "\(error)"])
             self.restart(role, after: .exit(status: EXIT_FAILURE))
             return false
+        }
+    }
+
+    private func killHungProcesses() {
+        for (pid, process) in self.running where !process.watchdog.hasExpired {
+            self.running[pid]?.watchdog.check(self.board[process.role].heartbeat.read(), now: self.clock.steady())
+            if self.running[pid]?.watchdog.hasExpired == true { kill(pid, Signal.kill) }
         }
     }
 
@@ -134,7 +145,8 @@ final class ProcessSupervisor {
             signal: signal,
             time: self.clock.now(),
             frames: evidence.frames,
-            suspects: evidence.suspects
+            suspects: evidence.suspects,
+            wasHung: process.watchdog.hasExpired
         )
         self.record(report)
         self.restart(process.role, after: .signal(signal, hasSuspect: !report.suspects.isEmpty))
@@ -159,6 +171,8 @@ final class ProcessSupervisor {
                 "objects": "\(report.suspects)", LogKey.path: "\(self.crashes.path)/\(report.fileName)",
             ]
         )
+        let summary = "\(report.summary). The report is \(self.crashes.path)/\(report.fileName)"
+        self.board.crashes.write(self.board.crashes.read().suffix(CrashDirectory.reportsMax - 1) + [summary])
         self.attempt("failed to save the crash report") {
             if !report.suspects.isEmpty { try self.crashes.save(self.ledger) }
             try self.crashes.save(report.text(describe: CrashReport.number), as: report.fileName)

@@ -35,9 +35,19 @@ struct ClusterTranslation: Sendable {
         gateways.add(to: &builder, addresses: self.addresses)
         ingresses.add(to: &builder)
         self.table = builder.table
-        self.problems = ingresses.problems
+        let unserved = Self.problem(withNodes: ports.nodes, in: world).map { [$0] } ?? []
+        self.problems = ingresses.problems.mapValues { unserved + $0 }
         self.statuses = gateways.statuses
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
+    }
+
+    /// The problem that every Ingress has while the selector chooses no node; nil if it chooses one.
+    private static func problem(withNodes selector: LabelSelector, in world: World) -> FieldProblem? {
+        guard !selector.isEverything,
+            !world.list(CoreV1.Node.self).contains(where: { selector.matches($0.metadata.labels) })
+        else { return nil }
+        let text = "no node matches the ingress node selector \"\(selector)\"; label one with `kubectl label node`"
+        return FieldProblem("NoIngressNode", at: "status.loadBalancer", text)
     }
 
     /// The addresses of the ready nodes that serve ingress, external ones if they have such.

@@ -1,4 +1,5 @@
 internal import KubernetesAPI
+internal import KubernetesClient
 internal import Wire
 
 /// The node information that is exposed to its pods.
@@ -27,13 +28,6 @@ struct NodeFacts: Hashable, Sendable {
         self.runtimeName = runtimeName
     }
 
-    /// The node as events refer to it; its name stands for the uid, by which kubectl finds them.
-    var reference: CoreV1.ObjectReference {
-        CoreV1.ObjectReference {
-            $0.kind = "Node"
-            $0.apiVersion = "v1"
-            $0.name = self.name
-            $0.uid = self.name
-        }
-    }
+    /// The node as events refer to it.
+    var reference: CoreV1.ObjectReference { CoreV1.ObjectReference(node: self.name) }
 }

@@ -3,8 +3,6 @@ internal import Wire
 /// Expands `matchLabelKeys` and `mismatchLabelKeys` for one pod: they select pods with, or without, its own label
 /// values.
 package enum AffinityKeys {
-    private static let labelValueBytesMax = 63
-
     /// Adds that to the selectors of a new pod's affinity, which say all there is to look at.
     package static func resolve(in pod: inout CoreV1.Pod) {
         guard var affinity = pod.spec.affinity else { return }
@@ -41,7 +39,7 @@ package enum AffinityKeys {
         for (comparison, keys) in [("In", term.matchLabelKeys), ("NotIn", term.mismatchLabelKeys)] {
             for key in keys {
                 // A longer value is invalid, and must not be copied for each key before validation says so.
-                guard let value = labels[key], value.utf8.count <= Self.labelValueBytesMax else { continue }
+                guard let value = labels[key], value.utf8.count <= NameRules.labelMax else { continue }
                 selector.matchExpressions.append(
                     MetaV1.LabelSelectorRequirement {
                         $0.key = key

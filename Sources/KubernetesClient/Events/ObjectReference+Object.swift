@@ -2,6 +2,11 @@ package import KubernetesAPI
 package import Wire
 
 extension CoreV1.ObjectReference {
+    /// A node as events refer to it. Its name stands for the UID, by which `kubectl describe node` finds them.
+    package init(node name: String) {
+        self.init { ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Node", name, name) }
+    }
+
     /// A reference to an object of any kind.
     package init(to object: Message, fieldPath: String = "") {
         let metadata: MetaV1.ObjectMeta = object[1]

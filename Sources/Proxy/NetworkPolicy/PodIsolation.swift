@@ -37,22 +37,8 @@ struct PodIsolation {
         self.namespaceLabels = inputs.namespaceLabels
         var members: [ParsedPolicy.Grants: [PolicyAddress]] = [:]
         for (namespace, pods) in Dictionary(grouping: pods, by: \.key.namespace) {
-            var (own, weight) = ([ParsedPolicy.Grants: [PolicyAddress]](), 0)
-            for (pod, addresses) in pods {
-                guard var grants = Self.grants(direction, of: pod, policies: inputs.policies[namespace] ?? [:]) else {
-                    self.open += addresses
-                    continue
-                }
-                let added = Self.weight(of: grants)
-                if added > Self.weightMax || own[grants] == nil { weight += added }
-                if weight > Self.weightMax { grants = [:] }
-                own[grants, default: []] += addresses
-            }
-            if weight > Self.weightMax {
-                self.excessive.insert(namespace)
-                own = [[:]: Array(own.values.joined())]
-            }
-            members.merge(own, uniquingKeysWith: +)
+            let policies = inputs.policies[namespace] ?? [:]
+            members.merge(self.group(pods, of: namespace, direction, policies: policies), uniquingKeysWith: +)
         }
         var granted: [PolicyPeer: [(group: Int, ports: PolicyPorts)]] = [:]
         for (grants, addresses) in members {
@@ -71,6 +57,27 @@ struct PodIsolation {
             case .pods(let pods, let namespaces): self.others[namespaces, default: []].append((pods, peer))
             }
         }
+    }
+
+    /// The addresses of one namespace's isolated pods by their grants. The other pods are added to `open`.
+    private mutating func group(
+        _ pods: [(key: PolicyPod.Identity, value: [PolicyAddress])],
+        of namespace: String,
+        _ direction: ParsedPolicy.Direction,
+        policies: [String: ParsedPolicy]
+    ) -> [ParsedPolicy.Grants: [PolicyAddress]] {
+        var (groups, weight) = ([ParsedPolicy.Grants: [PolicyAddress]](), 0)
+        for (pod, addresses) in pods {
+            guard let grants = Self.grants(direction, of: pod, policies: policies) else {
+                self.open += addresses
+                continue
+            }
+            if weight <= Self.weightMax, groups[grants] == nil { weight += Self.weight(of: grants) }
+            groups[weight > Self.weightMax ? [:] : grants, default: []] += addresses
+        }
+        guard weight > Self.weightMax else { return groups }
+        self.excessive.insert(namespace)
+        return [[:]: Array(groups.values.joined())]
     }
 
     /// An estimate of the elements that grants need in nftables, and so of the time to compile them. Blocks are cut

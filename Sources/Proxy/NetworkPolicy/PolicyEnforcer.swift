@@ -242,7 +242,7 @@ package final class PolicyEnforcer: Sendable {
         guard wasFiltered else { return false }
         let message = "network policies do not hold between the pods of this node: the kernel lacks br_netfilter"
         self.logger.error("\(message)")
-        let node = CoreV1.ObjectReference { ($0.kind, $0.name, $0.uid) = ("Node", self.nodeName, self.nodeName) }
+        let node = CoreV1.ObjectReference(node: self.nodeName)
         self.events.record(node, .warning, reason: "NetworkPolicyNotEnforced", message: message)
         return false
     }

@@ -70,9 +70,9 @@ struct AuditTests {
         _ = try await self.log({ APIServer.AuditConfiguration(policy: Self.policy, path: $0) }) { server in
             let path = "/api/v1/namespaces/default/configmaps?dryRun=All"
             for _ in 0..<5 { _ = try await server.send("POST", path, object) }
-            let before = try UnreadListTests.residentBytes()
+            let before = try ResidentMemory.bytes()
             for _ in 0..<60 { _ = try await server.send("POST", path, object) }
-            let growth = try UnreadListTests.residentBytes() - before
+            let growth = try ResidentMemory.bytes() - before
             #expect(growth < 25_000_000)
         }
     }

@@ -85,14 +85,14 @@ import Wire
             let tls = try TestServer.credentials(server.authority, user: "admin", groups: ["system:masters"])
             let endpoint = HTTPEndpoint.tcp(host: "127.0.0.1", port: server.port)
             let greedy = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)
-            let before = try Self.residentBytes()
+            let before = try ResidentMemory.bytes()
             try await withThrowingTaskGroup(of: HTTPClientResponse.self) { group in
                 for _ in 0..<300 { group.addTask { try await greedy.execute(Self.list, timeout: .seconds(60)) } }
                 var unread: [HTTPClientResponse] = []
                 for try await response in group { unread.append(response) }
                 #expect(unread.allSatisfy { $0.status == 200 })
                 // Whole, they would be 3.6 GB.
-                let held = try Self.residentBytes() - before
+                let held = try ResidentMemory.bytes() - before
                 #expect(held < 400 << 20, "\(held >> 20) MiB")
                 let whole = try await server.send("GET", Self.path)
                 #expect(whole["items"]?.array?.count == Self.objectCount)
@@ -100,12 +100,5 @@ import Wire
             }
             await greedy.shutdown()
         }
-    }
-
-    /// What this process has in memory (proc(5)).
-    static func residentBytes() throws -> Int {
-        let text = try String(contentsOfFile: "/proc/self/statm", encoding: .utf8)
-        let pages = text.split(separator: " ").dropFirst().first.flatMap { Int($0) }
-        return try #require(pages) * sysconf(Int32(_SC_PAGESIZE))
     }
 }

@@ -37,7 +37,9 @@ struct RecoveryTests {
         # What a command says beside its steps and its log.
         said() { "$@" 2>&1 | grep -E '^(The|This|Warning|Error|Nothing|/)' | sed -E "s,$D,,g; s/-[0-9]{10}/-TIME/"; }
         insert one; insert two; head -c 32 /dev/urandom | base64 > $D/key
-        $M backup $D/plain.tar --data-dir $D/data >/dev/null
+        echo "== leftovers"; touch $D/.martlet-partial-{dead,dead.db,busy} $D/data/store.martlet-partial-dead.db
+        flock $D/.martlet-partial-busy $M backup $D/plain.tar --data-dir $D/data >/dev/null
+        find $D -maxdepth 2 -name '*.martlet-partial-*' -printf '%P\n'
         echo "== warned"
         (cd $D/data/volumes/*/data; name=$(printf 'x%.0s' {1..200}); for _ in {1..21}; do mkdir $name; cd $name; done)
         said $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key | sed -E 's/pvc-[-0-9a-f]+/V/'
@@ -70,6 +72,7 @@ struct RecoveryTests {
         KubectlScript.compare(
             try IsolatedMachine.run(Self.database),
             [
+                "leftovers": ".martlet-partial-busy",
                 "warned": """
                 Warning: the volume V has paths of 4000 bytes or more, which were left out
                 Error: /key exists and is no backup: choose another name

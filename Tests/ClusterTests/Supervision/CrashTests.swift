@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// A cluster whose processes crash. The traps are the fail points of `GuardedWork`, which only a debug build has.
@@ -104,6 +105,11 @@ struct CrashTests {
                 echo "== health"
                 k get --raw /readyz/component/node-process | grep -o 'its process was ended by signal 9'
 
+                echo "== events"
+                events() { k get events --field-selector involvedObject.kind=Node,reason=ProcessCrashed; }
+                announced() { [ $(events | grep -c 'was restarted after signal 9 (Killed)') = 3 ]; }
+                until_true announced && echo three
+
                 echo "== skipped"
                 k annotate service hello martlet.io/fail-point=proxy
                 skips() { [ $(grep -c 'Service default/hello.*skipping an object' $D/state/martlet.log) = $1 ]; }
@@ -119,8 +125,21 @@ struct CrashTests {
             [
                 "killed": "api\nctrl\nnode\n3",
                 "health": "its process was ended by signal 9",
+                "events": "three",
                 "skipped": "service/hello annotated\n5\n5\nservice/hello annotated\nsame pods",
             ]
         )
+    }
+
+    @Test(.long) func aProcessThatHangsIsRestarted() throws {
+        let output = try IsolatedMachine.run(
+            Self.start + #"""
+                echo "== hung"
+                old=$(pid api) node=$(pid node); kill -STOP $old
+                timeout 300 tail --pid $old -f /dev/null; until_true kubectl get --raw /livez
+                grep -h '^cause:' $D/data/crashes/*.txt; [ $node = $(pid node) ] && echo same node process
+                """#
+        )
+        KubectlScript.compare(output, ["hung": "cause: no heartbeat for 120 seconds\nsame node process"])
     }
 }

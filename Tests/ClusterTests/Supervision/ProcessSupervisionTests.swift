@@ -16,6 +16,21 @@ struct ProcessSupervisionTests {
         return schedule
     }
 
+    /// However long the pause between two checks is, as after a suspension, it counts once.
+    @Test(arguments: [(1, 121), (5, 25), (3600, 25)])
+    func theWatchdogCountsChecksWithoutAHeartbeat(seconds: Int, checks: Int) {
+        var (watchdog, now) = (Watchdog(), self.begin)
+        for heartbeat in ["a", "b"] {
+            for _ in 1..<checks {
+                watchdog.check([heartbeat], now: now)
+                now = now + .seconds(seconds)
+                #expect(!watchdog.hasExpired)
+            }
+        }
+        watchdog.check(["b"], now: now)
+        #expect(watchdog.hasExpired)
+    }
+
     @Test(arguments: [(false, [0.5, 1, 2, 4, 8]), (true, [0.5, 1, 2, 2, 2])])
     func onlyTheProcessThatCrashedIsRestartedWithBackOff(hasSuspect: Bool, seconds: [Double]) {
         var (schedule, now) = (self.started(), self.begin)

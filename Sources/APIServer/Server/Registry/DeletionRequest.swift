@@ -52,7 +52,7 @@ struct DeletionRequest: Sendable {
             return try JSONBody.decode(.object(value), as: schema, query: query).object
         }
         guard let envelope = StoredEnvelope(bytes) else { return try ProtobufBody.decode(bytes, as: schema) }
-        return try Message(schema, protobuf: Array(bytes[envelope.raw]))
+        return try ProtobufBody.message(bytes[envelope.raw], as: schema)
     }
 
     private static func read(_ query: QueryParameters, into options: inout MetaV1.DeleteOptions) throws {

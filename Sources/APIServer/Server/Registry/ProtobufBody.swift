@@ -18,14 +18,21 @@ enum ProtobufBody {
             RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: $0)
         }
         do {
-            let object = try bytes[envelope.raw].withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
-            // Each combining mark begins with such a byte, or with a backslash in embedded JSON. Most bodies have few.
-            if bytes.count(where: { $0 >= 0xCC || $0 == 0x5C }) > String.marksInRowMax {
-                try RequestBody.checkCost(of: object.jsonValue)
-            }
-            return object
+            return try Self.message(bytes[envelope.raw], as: schema)
         } catch let error as WireError {
             throw RequestBody.unreadable(kind, apiVersion: apiVersion, expected: schema.shortName, cause: error.message)
         }
+    }
+
+    /// Reads the content of an envelope, and refuses it if it would cost too much to process.
+    static func message(_ bytes: ArraySlice<UInt8>, as schema: MessageSchema) throws -> Message {
+        let object = try bytes.withUnsafeBufferPointer { try Message(schema, protobuf: $0) }
+        // Most bodies are spared the conversion. An object in a list takes two bytes at least, and each combining mark
+        // begins with a byte from 0xCC on, or with a backslash in embedded JSON.
+        let mayCostTooMuch =
+            bytes.count > 2 * JSONValue.listedObjectsMax
+            || bytes.count(where: { $0 >= 0xCC || $0 == 0x5C }) > String.marksInRowMax
+        if mayCostTooMuch { try RequestBody.checkCost(of: object.jsonValue) }
+        return object
     }
 }
