@@ -38,6 +38,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
     /// The other members that a control plane's store knew last, each as its name and its client URL.
     var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
+    /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
+    var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
     /// The program and the backup that an upgrade can go back to.
     var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
     /// True if the machine holds a member of the store.

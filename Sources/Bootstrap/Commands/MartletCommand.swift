@@ -5,15 +5,43 @@ package struct MartletCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "martlet",
         abstract: "Kubernetes in one binary.",
+        discussion: """
+            Examples:
+
+              martlet up --detach      Start a cluster on this machine.
+              martlet init             Start a cluster that other machines can join.
+              martlet reset            Remove the cluster from this machine.
+            """,
         version: ProgramVersion.text,
-        subcommands: [
-            UpCommand.self, InitCommand.self, JoinCommand.self, TokenCommand.self, CertsCommand.self,
-            UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self, NodeCommand.self,
-            StopCommand.self, LeaveCommand.self, ResetCommand.self, ImageCommand.self, APIServerCommand.self,
-            StoreCommand.self,
-            SchedulerCommand.self, ControllerManagerCommand.self, KubeletCommand.self, ServiceProxyCommand.self,
-            DNSCommand.self, RuntimeCommand.self, SnapshotCommand.self, SecretsCommand.self, BenchCommand.self,
-            CloudControllerManagerCommand.self, CloudProviderCommand.self, VersionCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Cluster",
+                subcommands: [
+                    UpCommand.self, StopCommand.self, ResetCommand.self, KubeconfigCommand.self, ImageCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Multi-node",
+                subcommands: [
+                    InitCommand.self, JoinCommand.self, TokenCommand.self, LeaveCommand.self, NodeCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Maintenance",
+                subcommands: [
+                    UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
+                    CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Component",
+                subcommands: [
+                    APIServerCommand.self, StoreCommand.self, SchedulerCommand.self, ControllerManagerCommand.self,
+                    KubeletCommand.self, ServiceProxyCommand.self, DNSCommand.self, RuntimeCommand.self,
+                    CloudControllerManagerCommand.self, CloudProviderCommand.self,
+                ]
+            ),
+            CommandGroup(name: "Other", subcommands: [BenchCommand.self, VersionCommand.self]),
         ]
     )
 

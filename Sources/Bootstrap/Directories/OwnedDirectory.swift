@@ -93,7 +93,7 @@ extension OwnedDirectory {
             summary: "the cluster's objects, keys, images and logs",
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
-                "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
+                "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes", "user-kubeconfigs",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

@@ -4,6 +4,8 @@ internal import Identity
 struct AdministratorFile: Sendable {
     /// The cluster name in Martlet's kubeconfigs.
     static let clusterName = "martlet"
+    /// The user name in the administrator's kubeconfig.
+    static let userName = "kubernetes-admin"
 
     let path: String
 

@@ -43,7 +43,7 @@ extension ClusterIdentity {
                 server: "https://127.0.0.1:\(self.options.securePort)",
                 certificateAuthorityPEM: self.authority.certificatePEM
             ),
-            userName: "kubernetes-admin",
+            userName: AdministratorFile.userName,
             user: .init(clientCertificatePEM: certificate, clientKeyPEM: key)
         )
     }

@@ -120,7 +120,7 @@ struct LocalCluster: Sendable {
         }
         try await self.join(fresh.filter { $0.name != first.name }, console: console)
         try self.writeKubeconfig()
-        console.line("Ready after \(console.elapsed): export KUBECONFIG=\(self.options.kubeconfigPath)")
+        console.line("Ready after \(console.elapsed): \(UserKubeconfig.offer(self.options))")
         guard withSample else { return }
         for node in self.nodes {
             let store = try ImageStore(directory: ClusterLayout(node.options).images)

@@ -8,9 +8,11 @@ package final class Console: Sendable {
 
     private let start = Console.clock.steady()
     private let lock = Mutex(())
+    private let output: Int32
 
     /// A console whose time begins now.
-    package init() {}
+    /// - Parameter standardError: true for remarks of a command whose standard output is a file's content.
+    package init(standardError: Bool = false) { self.output = standardError ? STDERR_FILENO : STDOUT_FILENO }
 
     /// Runs a step, and says how long it took.
     package func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
@@ -32,14 +34,14 @@ package final class Console: Sendable {
         self.lock.withLock { _ in
             let bytes = Array((text + "\n").utf8)
             // A closed terminal must not end the cluster.
-            _ = write(STDOUT_FILENO, bytes, bytes.count)
+            _ = write(self.output, bytes, bytes.count)
         }
     }
 
     /// Asks at the terminal; anything but yes is no.
     package func confirm(_ question: String) -> Bool {
         let bytes = Array("\(question) [y/N]: ".utf8)
-        _ = write(STDOUT_FILENO, bytes, bytes.count)
+        _ = write(self.output, bytes, bytes.count)
         return ["y", "yes"].contains(readLine()?.lowercased())
     }
 

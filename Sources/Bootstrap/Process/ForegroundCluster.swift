@@ -47,11 +47,13 @@ struct ForegroundCluster {
     }
 
     private func announceReadiness() {
-        let next =
-            self.options.isWorker
-            ? "`kubectl get nodes` on the control plane shows this node"
-            : "export KUBECONFIG=\(self.options.kubeconfigPath)"
-        self.console.line("Ready after \(self.console.elapsed): \(next)")
+        let ready = "Ready after \(self.console.elapsed): "
+        if self.options.isWorker {
+            self.console.line(ready + "`kubectl get nodes` on the control plane shows this node")
+        } else {
+            // In a process of its own, because it changes its user and reads a file of that user's.
+            try? ForkedProcess.run { [options, console] in console.line(ready + UserKubeconfig.offer(options)) }
+        }
         if self.options.hasExternalNetwork {
             self.console.line("The Node is NotReady until a CNI provider has configured /etc/cni/net.d.")
         }

@@ -151,13 +151,22 @@ struct ClusterTeardown {
             try Files.remove(kubeconfig)
             if self.options.suffix.isEmpty { rmdir("/etc/martlet") }
         }
+        let contexts = self.plan.userKubeconfigs.compactMap { file -> String? in
+            do {
+                try file.remove()
+                return nil
+            } catch {
+                return "The context \(UserKubeconfig.contextName) stays in \(file.path): \(error)"
+            }
+        }
         try KubeletLink(self.options)?.remove()
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         // The directory for state may lie in the one for data.
         let left =
             try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
             + kept.map { "\($0) stays, because it holds data. To delete them: martlet reset --delete-volumes \(flags)" }
-        return left + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])
+        return contexts + left
+            + (self.plan.sharedKubeconfig.map { ["\($0) stays: it holds other clusters, too"] } ?? [])
     }
 }
 

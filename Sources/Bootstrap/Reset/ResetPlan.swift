@@ -15,6 +15,8 @@ struct ResetPlan: Sendable {
     let kubeconfig: String?
     /// The same where others have put clusters of theirs into it, so that it stays.
     let sharedKubeconfig: String?
+    /// The users' kubeconfigs that have the cluster's context.
+    let userKubeconfigs: [UserKubeconfig]
     /// The directories of local volumes that hold data, which go only when that is asked for.
     let volumes: [String]
     /// The process that runs the cluster.
@@ -39,6 +41,7 @@ struct ResetPlan: Sendable {
         }
         let layout = ClusterLayout(options)
         self.volumes = Self.volumes(of: options)
+        self.userKubeconfigs = UserKubeconfig.all(in: layout)
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
@@ -90,6 +93,6 @@ struct ResetPlan: Sendable {
             lines.append("\(part.directory.path): \(part.directory.summary)")
         }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
-        return lines
+        return lines + self.userKubeconfigs.map { "the context \(UserKubeconfig.contextName) in \($0.path)" }
     }
 }

@@ -1,0 +1,102 @@
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// A person's access to the cluster: a client certificate, and a binding of its name to a ClusterRole.
+///
+/// The certificate comes from a CertificateSigningRequest, so that the audit log tells who issued it.
+struct UserAccess: Sendable {
+    /// The shortest validity that the API accepts, and the longest that the signer gives.
+    private static let validitySeconds: ClosedRange<Int64> = 600...365 * 86_400
+
+    private let name: String
+    private let role: String?
+    private let namespace: String?
+    private let seconds: Int64
+
+    /// Checks the values of the flags.
+    init(name: String, role: String?, namespace: String?, validity: String?) throws {
+        // RFC 5280 limits a common name to 64 characters. The others are not allowed in the name of a binding.
+        guard (1...64).contains(name.utf8.count), !name.hasPrefix("system:"),
+            name.utf8.allSatisfy({ (0x21...0x7E).contains($0) && !"/%".utf8.contains($0) })
+        else {
+            throw BootstrapError(
+                .badOption,
+                "--user \(name): use up to 64 ASCII characters without spaces, / and %, and do not begin with system:"
+            )
+        }
+        let seconds = validity.map { (DurationText.decode($0) ?? 0) / 1_000_000_000 } ?? Self.validitySeconds.upperBound
+        guard Self.validitySeconds.contains(seconds) else {
+            throw BootstrapError(.badOption, "--validity \(validity ?? "") is not a duration from 10m to 8760h")
+        }
+        (self.name, self.role, self.namespace, self.seconds) = (name, role, namespace, seconds)
+    }
+
+    /// A sentence that says what the user may do, and how to take that back.
+    var summary: String {
+        guard let role else { return "No role was given: \(self.name) has the rights of any bindings with that name." }
+        let binding = self.namespace.map { "-n \($0) rolebinding" } ?? "clusterrolebinding"
+        let scope = self.namespace.map { "the namespace \($0)" } ?? "the whole cluster"
+        return "\(self.name) has the role \(role) in \(scope). "
+            + "To take it back: kubectl delete \(binding) \(self.bindingName(role))"
+    }
+
+    /// Binds the role, and returns new credentials.
+    func grant(_ client: KubernetesClient) async throws -> Kubeconfig.User {
+        if let role { try await self.bind(role, client) }
+        let key = try CertificateRequest.makeKey()
+        let pem = try CertificateRequest.make(.init(commonName: self.name, usages: [.client]), privateKeyPEM: key)
+        var request = try await client.create(
+            CertificatesV1.CertificateSigningRequest {
+                ($0.metadata.generateName, $0.spec.request) = ("user-", Array(pem.utf8))
+                $0.spec.signerName = "kubernetes.io/kube-apiserver-client"
+                $0.spec.usages = ["digital signature", "client auth"]
+                $0.spec.expirationSeconds = Int32(self.seconds)
+            }
+        )
+        request.status.conditions = [
+            CertificatesV1.CertificateSigningRequestCondition {
+                ($0.type, $0.status, $0.reason) = ("Approved", "True", "MartletKubeconfig")
+            }
+        ]
+        request = try await client.update(request, subresource: "approval")
+        while request.status.certificate.isEmpty {
+            if let failure = request.status.conditions.first(where: { $0.type == "Failed" }) {
+                throw BootstrapError(.notReady, "the cluster did not sign the certificate: \(failure.message)")
+            }
+            try await SystemWallClock().sleep(for: .milliseconds(50))
+            request = try await client.get(name: request.metadata.name)
+        }
+        let certificate = String(decoding: request.status.certificate, as: UTF8.self)
+        return Kubeconfig.User(clientCertificatePEM: certificate, clientKeyPEM: key)
+    }
+
+    private func bindingName(_ role: String) -> String { "martlet:user:\(self.name):\(role)" }
+
+    private func bind(_ role: String, _ client: KubernetesClient) async throws {
+        let metadata = MetaV1.ObjectMeta { ($0.namespace, $0.name) = (self.namespace ?? "", self.bindingName(role)) }
+        let reference = RBACV1.RoleRef(kind: "ClusterRole", name: role)
+        let subjects = [RBACV1.Subject(kind: "User", name: self.name)]
+        do {
+            // A binding to a role that does not exist would be accepted, and give nothing.
+            _ = try await client.get(RBACV1.ClusterRole.self, name: role)
+            if self.namespace == nil {
+                try await client.create(
+                    RBACV1.ClusterRoleBinding {
+                        ($0.metadata, $0.roleRef, $0.subjects) = (metadata, reference, subjects)
+                    }
+                )
+            } else {
+                try await client.create(
+                    RBACV1.RoleBinding { ($0.metadata, $0.roleRef, $0.subjects) = (metadata, reference, subjects) }
+                )
+            }
+        } catch let error as StatusError where error.isAlreadyExists {
+            // An earlier call has made it, and this one renews the certificate.
+        } catch let error as StatusError where error.isNotFound {
+            throw BootstrapError(.badOption, "\(error.status.message): create it first, or check the spelling")
+        }
+    }
+}

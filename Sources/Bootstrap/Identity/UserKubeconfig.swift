@@ -1,0 +1,146 @@
+internal import Core
+internal import Glibc
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+
+/// The kubeconfig of a person who runs `martlet`, to which the cluster is added as the context `martlet-local`.
+///
+/// The file is edited as a document, so that all that it says about other clusters stays, and with the rights of its
+/// user, so that it stays theirs. The data directory lists the files that were edited, for `martlet reset`.
+struct UserKubeconfig: Equatable, Sendable {
+    /// The name of the context, of its cluster and of its user.
+    static let contextName = "martlet-local"
+    private static let lists = ["clusters", "contexts", "users"]
+
+    var path: String
+    var user: uid_t
+    var group: gid_t
+
+    /// The file that kubectl reads for the user who runs this program, also through sudo; nil for a service, which has
+    /// no home directory.
+    static var invoking: UserKubeconfig? {
+        let sudoer = CurrentProcess.environment("SUDO_UID").flatMap { uid_t($0) }.flatMap { getpwuid($0)?.pointee }
+        let home = sudoer.map { String(cString: $0.pw_dir) } ?? CurrentProcess.environment("HOME")?.nonEmpty
+        let named = CurrentProcess.environment("KUBECONFIG")?.split(separator: ":").first.map(String.init)
+        guard let path = named ?? home.map({ "\($0)/.kube/config" }) else { return nil }
+        return UserKubeconfig(
+            path: path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)",
+            user: sudoer?.pw_uid ?? getuid(),
+            group: sudoer?.pw_gid ?? getgid()
+        )
+    }
+
+    /// The files that have the context of the cluster with this layout.
+    static func all(in layout: ClusterLayout) -> [UserKubeconfig] {
+        layout.userKubeconfigs.lines.compactMap { line in
+            let fields = line.split(separator: " ", maxSplits: 2)
+            guard fields.count == 3, let user = uid_t(fields[0]), let group = gid_t(fields[1]) else { return nil }
+            return UserKubeconfig(path: String(fields[2]), user: user, group: group)
+        }
+    }
+
+    /// Gives the invoking user the context, unless the administrator's kubeconfig has a path of their own choice.
+    /// A failure is only a warning, since the cluster runs all the same.
+    /// - Returns: a sentence that tells the user how to reach the cluster.
+    static func offer(_ options: ClusterOptions) -> String {
+        let fallback = "export KUBECONFIG=\(options.kubeconfigPath)"
+        guard options.kubeconfigPath == ClusterOptions.defaultKubeconfigPath, let file = Self.invoking,
+            !file.isAdministratorFile(of: options)
+        else { return fallback }
+        do {
+            return try file.add(options)
+        } catch {
+            return "\(fallback)\nWarning: the cluster could not be added to \(file.path): \(error)"
+        }
+    }
+
+    /// True if this is the file that the cluster itself writes, by whatever path.
+    func isAdministratorFile(of options: ClusterOptions) -> Bool {
+        guard let own = Files.identity(of: self.path), let other = Files.identity(of: options.kubeconfigPath) else {
+            return false
+        }
+        return own == other
+    }
+
+    /// Adds the administrator's credentials as the context, or renews them.
+    /// - Returns: a sentence that tells the user how to reach the cluster.
+    func add(_ options: ClusterOptions) throws -> String {
+        let (layout, admin) = (ClusterLayout(options), try Kubeconfig(path: options.kubeconfigPath))
+        var own = Kubeconfig()
+        own.clusters[Self.contextName] = admin.clusters[AdministratorFile.clusterName]
+        own.users[Self.contextName] = admin.users[AdministratorFile.userName]
+        own.contexts[Self.contextName] = Kubeconfig.Context(cluster: Self.contextName, user: Self.contextName)
+        let entries = try YAMLReader.value(Array(own.yaml().utf8))
+        if !Self.all(in: layout).contains(self) {
+            try layout.userKubeconfigs.write(layout.userKubeconfigs.lines + ["\(self.user) \(self.group) \(self.path)"])
+        }
+        let document = try self.edit { Self.adding(entries, to: $0) }
+        return document["current-context"]?.string == Self.contextName
+            ? "kubectl and mctl use the context \(Self.contextName) in \(self.path)"
+            : "`kubectl config use-context \(Self.contextName)` switches to this cluster"
+    }
+
+    /// Takes the context out again, and deletes the file if nothing else is in it.
+    func remove() throws { try self.edit(Self.removingContext) }
+
+    /// The document with the cluster, the user and the context of `entries`. A new context becomes the current one; of
+    /// one that is there, the namespace that the user has chosen stays.
+    static func adding(_ entries: JSONValue, to document: JSONObject) -> JSONObject {
+        var result = document.isEmpty ? ["apiVersion": "v1", "kind": "Config"] : document
+        let isNew = !(document["contexts"]?.array ?? []).contains(where: Self.isOwn)
+        for list in Self.lists where isNew || list != "contexts" {
+            var items = document[list]?.array ?? []
+            let index = items.firstIndex(where: Self.isOwn)
+            items.replaceSubrange(
+                index.map { $0..<$0 + 1 } ?? items.count..<items.count,
+                with: entries[list]?.array ?? []
+            )
+            result[list] = .array(items)
+        }
+        if isNew || document["current-context"]?.string?.nonEmpty == nil {
+            result["current-context"] = .string(Self.contextName)
+        }
+        return result
+    }
+
+    /// The document without the context. No other context becomes the current one: it might be that of production.
+    static func removingContext(from document: JSONObject) -> JSONObject {
+        var result = document
+        for list in Self.lists {
+            if let items = document[list]?.array { result[list] = .array(items.filter { !Self.isOwn($0) }) }
+        }
+        if document["current-context"]?.string == Self.contextName { result["current-context"] = "" }
+        let blanks: [JSONValue] = ["", .null, .array([]), .object(JSONObject())]
+        let isBlank = result.members.allSatisfy {
+            ["apiVersion", "kind"].contains($0.key) || blanks.contains($0.value)
+        }
+        return isBlank ? JSONObject() : result
+    }
+
+    private static func isOwn(_ entry: JSONValue) -> Bool { entry["name"]?.string == Self.contextName }
+
+    /// Changes the file as its user, which for that moment is the user of the whole process. A file that is missing is
+    /// an empty document, and the other way round.
+    @discardableResult
+    private func edit(_ change: (JSONObject) -> JSONObject) throws -> JSONObject {
+        let own = (user: geteuid(), group: getegid())
+        defer { precondition(seteuid(own.user) == 0 && setegid(own.group) == 0, "the process has its rights again") }
+        guard setegid(self.group) == 0, seteuid(self.user) == 0 else {
+            throw BootstrapError(.notPermitted, "cannot act as the user \(self.user)")
+        }
+        let value = try YAMLReader.value(Array((KeyFile.read(self.path) ?? "").utf8))
+        guard let old = value == .null ? JSONObject() : value.object,
+            Self.lists.allSatisfy({ (old[$0] ?? .null) == .null || old[$0]?.array != nil })
+        else { throw BootstrapError(.file, "it is not a kubeconfig") }
+        let new = change(old)
+        guard new != old else { return new }
+        if new.isEmpty, Files.kind(of: self.path) == .file {
+            try Files.remove(self.path)
+        } else {
+            try KeyFile.update(self.path, with: YAMLWriter.text(.object(new)))
+        }
+        return new
+    }
+}
