@@ -34,13 +34,15 @@ RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunctio
     -Xlinker '--symbol-ordering-file=$(CURDIR)/.build/hot-symbols' -Xlinker --no-warn-symbol-ordering \
     -Xlinker '--script=$(CURDIR)/Sources/Packaging/unnamed-functions.ld'
 UP_FLAGS ?=
-# The program of `make up`, and the target that builds it.
-UP_PROGRAM := .build/$(if $(QUICK),debug,release)/martlet
-UP_BUILD := $(if $(QUICK),build,release)
+PRODUCTS := martlet mctl containerd-shim-martlet-v1
+# It has the time at which the last complete release build began.
+RELEASE_STAMP := .build/release-stamp
+release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] && \
+    [ -z "$$(find Package.swift Sources Generated -newer $(RELEASE_STAMP) -type f -not -name '*.md' -print -quit)" ]
 # Either build can end a cluster.
-BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) $(UP_PROGRAM))
+BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release package hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release package install docs hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -89,22 +91,28 @@ endef
 build test-build generate: .build/headers/O0.pch
 release: .build/headers/O2.pch .build/hot-symbols
 
-build: deps ## Build everything for debugging.
-	@[ -e .build/debug/mctl ] || echo "The first debug build takes 15 to 30 minutes of processor time," \
-	    "of which $$(nproc) cores share most."
-	$(SWIFT) build $(DEBUG_FLAGS)
+build: deps ## Build the programs without optimization, as make up and make test do.
+	@$(SWIFT) build $(DEBUG_FLAGS) 2>&1 | Sources/Packaging/progress.py
 
-release: deps ## Build the programs for use.
-	@[ -e .build/release/mctl ] || echo "The first build compiles two TLS libraries, SwiftNIO and Martlet's 30" \
-	    "modules: 30 to 45 minutes of processor time, of which $$(nproc) cores share most." \
-	    "For a first look, make up QUICK=1 needs half of that."
-	$(SWIFT) build $(RELEASE_FLAGS) --product martlet
-	$(SWIFT) build $(RELEASE_FLAGS) --product mctl
-	$(SWIFT) build $(RELEASE_FLAGS) --product containerd-shim-martlet-v1
+release: deps ## Build the optimized programs.
+	@[ -e .build/release/mctl ] || echo "The first optimized build takes 30 to 45 minutes of processor time," \
+	    "of which $$(nproc) cores share most."
+	@touch $(RELEASE_STAMP).new
+	for product in $(PRODUCTS); do $(SWIFT) build $(RELEASE_FLAGS) --product $$product; done
+	@mv $(RELEASE_STAMP).new $(RELEASE_STAMP)
 
 package: release ## Make a Debian package and an archive for /usr/local in .build/package.
 	$(call install,dpkg-dev jq)
+	rm -rf .build/package
 	Sources/Packaging/package.sh .build/release .build/package $(RUN_PACKAGES)
+
+install: package ## Install that package: martlet, mctl, their manual pages and the systemd unit.
+	$(SUDO) apt-get install -y -q --no-install-recommends --reinstall --allow-downgrades ./.build/package/martlet_*.deb
+
+docs: ## Build the user guide as a static site in .build/docs.
+	docc convert Sources/Guide.docc --fallback-display-name Martlet --fallback-bundle-identifier io.martlet.guide \
+	    --warnings-as-errors --output-path .build/docs
+	@echo "To read it: python3 -m http.server -b localhost -d .build/docs, then http://localhost:8000/documentation/martlet"
 
 hot-symbols: release ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
 	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
@@ -202,8 +210,15 @@ soak: release ## Create and delete RATE pods a second and APPLICATIONS a minute 
 pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
 	$(SUDO) .build/release/martlet bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
 
-up: $(UP_BUILD) ## Start a cluster on this machine, with a sample Deployment and Service; QUICK=1 from the debug build.
-	$(SUDO) $(UP_PROGRAM) up --detach --sample $(UP_FLAGS)
+# sudo drops KUBECONFIG, which says where the user wants the cluster's context.
+START = up --detach --sample $(UP_FLAGS)
+AS_ROOT = $(SUDO) $(if $(KUBECONFIG),env KUBECONFIG='$(KUBECONFIG)')
+
+up: deps ## Start a cluster on this machine, with a sample Deployment and Service.
+	@if $(release_is_current); then $(AS_ROOT) .build/release/martlet $(START); else \
+	    $(MAKE) --no-print-directory build; $(AS_ROOT) .build/debug/martlet $(START); \
+	    echo "Try: kubectl get pods (or .build/debug/mctl get pods). make reset removes the cluster."; \
+	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."; fi
 
 stop: ## End the cluster's processes; its pods go on, and the next make up takes them over.
 	$(SUDO) $(BUILT_PROGRAM) stop $(UP_FLAGS)

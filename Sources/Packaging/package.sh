@@ -28,6 +28,15 @@ for name in martlet mctl; do
     "$usr/bin/$name" --generate-completion-script fish > "$usr/share/fish/vendor_completions.d/$name.fish"
 done
 
+# The licences of what is linked into the program. Shared libraries have theirs in their own packages.
+mkdir -p "$usr/share/doc/martlet"
+{
+    cat "$here/licences.txt"
+    for file in "$programs"/../../checkouts/*/{LICENSE,NOTICE}*; do
+        [ ! -f "$file" ] || { printf '\n==== %s: %s ====\n\n' "$(basename "${file%/*}")" "${file##*/}"; cat "$file"; }
+    done
+} > "$usr/share/doc/martlet/third-party-licences.txt"
+
 # The program's version and the moment of the commit, so that a later build is an upgrade.
 moment=$(git -C "$here" log -1 --format=%ct 2>/dev/null || date +%s)
 version=$("$usr/bin/martlet" --version | grep -oE -m 1 '[0-9]+\.[0-9]+\.[0-9]+')+$(date -ud "@$moment" +%Y%m%d%H%M)
