@@ -109,10 +109,14 @@ package: release ## Make a Debian package and an archive for /usr/local in .buil
 install: package ## Install that package: martlet, mctl, their manual pages and the systemd unit.
 	$(SUDO) apt-get install -y -q --no-install-recommends --reinstall --allow-downgrades ./.build/package/martlet_*.deb
 
+# The pages link to each other by file name, which works in the repository. DocC wants its own form of links.
 docs: ## Build the user guide as a static site in .build/docs.
-	docc convert Sources/Guide.docc --fallback-display-name Martlet --fallback-bundle-identifier io.martlet.guide \
+	rm -rf .build/Guide.docc && mkdir -p .build && cp -r Sources/Guide.docc .build
+	sed -i -E 's/\]\(([A-Za-z]+)\.md\)/](doc:\1)/g' .build/Guide.docc/*.md
+	sed -i '1a\\n@Metadata {\n    @TechnologyRoot\n}' .build/Guide.docc/Martlet.md
+	docc convert .build/Guide.docc --fallback-display-name Martlet --fallback-bundle-identifier io.martlet.guide \
 	    --warnings-as-errors --output-path .build/docs
-	@echo "To read it: python3 -m http.server -b localhost -d .build/docs, then http://localhost:8000/documentation/martlet"
+	@echo "Serve it with python3 -m http.server -b localhost -d .build/docs, at /documentation/martlet."
 
 hot-symbols: release ## Record anew which functions a cluster runs; due when `make bench` shows more resident memory.
 	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Every Swift target is built under the same rules. The layers are those of the module map in README.md:
+// Every Swift target is built under the same rules. The layers are those of the module map in CONTRIBUTING.md:
 // an import only ever points to a lower layer, which Tests/TidyTests holds.
 let strict: [SwiftSetting] = [
     .swiftLanguageMode(.v6),
@@ -74,9 +74,9 @@ func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Reso
     let indexed = SwiftSetting.unsafeFlags(["-index-store-path", ".build/x86_64-unknown-linux-gnu/debug/index/store"])
 #endif
 
-/// A target's own README.md and other pages, where it has any, are no sources.
+/// A target's own README.md, where it has one, is not a source file.
 func readme(_ target: String) -> [String] {
-    (documented.contains(target) ? ["README.md"] : []) + (target == "Bootstrap" ? ["Security.md"] : [])
+    documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
     "Core", "DNS",

@@ -1,6 +1,6 @@
 internal import Core
 
-/// The settings that a Corefile, CoreDNS's configuration, gives this server. `Sources/DNS/README.md` lists the words.
+/// The settings that a Corefile, CoreDNS's configuration, gives this server. The guide's page on networking lists them.
 struct Corefile: Equatable, Sendable {
     /// The `kubernetes` plugin.
     struct Kubernetes: Equatable, Sendable {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Tries the tables of `Sources/Bootstrap/Security.md` on a cluster made by `martlet init`.
+/// Tries the tables of `Sources/Guide.docc/Security.md` on a cluster made by `martlet init`.
 @Suite(.isolatedMachine)
 struct ReachTests {
     /// The ports of the first table's servers.
@@ -48,7 +48,7 @@ struct ReachTests {
 
     @Test func nobodyReachesMoreThanThePageSays() throws {
         let root = URL(filePath: #filePath).appending(path: "../../../..").standardized
-        let page = try String(contentsOf: root.appending(path: "Sources/Bootstrap/Security.md"), encoding: .utf8)
+        let page = try String(contentsOf: root.appending(path: "Sources/Guide.docc/Security.md"), encoding: .utf8)
         let rows = page.split(separator: "\n").filter { $0.hasPrefix("| ") }.map { line in
             line.split(separator: "|").map { $0.trimmingCharacters(in: [" ", "`"]) }
         }
