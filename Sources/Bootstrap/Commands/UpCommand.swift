@@ -95,7 +95,7 @@ struct UpCommand: ParsableCommand {
             let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
             if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
                 console.line(running.summary)
-                if !options.isWorker { _ = UserKubeconfig.offer(options) }
+                if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
             } else {
                 try await Preflight(options: options).checkAndClaim()
                 guard detach else { return }

@@ -41,12 +41,17 @@ struct UserKubeconfig: Equatable, Sendable {
         }
     }
 
-    /// Gives the invoking user the context, unless the administrator's kubeconfig has a path of their own choice.
-    /// A failure is only a warning, since the cluster runs all the same.
+    /// False on a worker, and where the user has chosen a path for the administrator's kubeconfig, to manage it.
+    static func isOffered(by options: ClusterOptions) -> Bool {
+        !options.isWorker && options.kubeconfigPath == ClusterOptions.defaultKubeconfigPath
+    }
+
+    /// Gives the invoking user the context, if it is offered. A failure is only a warning, since the cluster runs all
+    /// the same.
     /// - Returns: a sentence that tells the user how to reach the cluster.
     static func offer(_ options: ClusterOptions) -> String {
         let fallback = "export KUBECONFIG=\(options.kubeconfigPath)"
-        guard options.kubeconfigPath == ClusterOptions.defaultKubeconfigPath, let file = Self.invoking,
+        guard Self.isOffered(by: options), let file = Self.invoking,
             !file.isAdministratorFile(of: options)
         else { return fallback }
         do {
@@ -126,9 +131,15 @@ struct UserKubeconfig: Equatable, Sendable {
     @discardableResult
     private func edit(_ change: (JSONObject) -> JSONObject) throws -> JSONObject {
         let own = (user: geteuid(), group: getegid())
-        defer { precondition(seteuid(own.user) == 0 && setegid(own.group) == 0, "the process has its rights again") }
+        // The saved IDs are still these, so that going back cannot be refused.
+        defer { _ = (seteuid(own.user), setegid(own.group)) }
         guard setegid(self.group) == 0, seteuid(self.user) == 0 else {
             throw BootstrapError(.notPermitted, "cannot act as the user \(self.user)")
+        }
+        // It is renamed into place, which would replace a device such as /dev/null.
+        var status = stat()
+        guard stat(self.path, &status) != 0 || status.st_mode & S_IFMT == S_IFREG else {
+            throw BootstrapError(.file, "it is not a regular file")
         }
         let value = try YAMLReader.value(Array((KeyFile.read(self.path) ?? "").utf8))
         guard let old = value == .null ? JSONObject() : value.object,

@@ -59,6 +59,11 @@ struct UserKubeconfigTests {
             as_sudo kubeconfig --merge --data-dir $D/data; cat $file; cat $D/good > $file
             echo "== not theirs"; mkdir $D/roots
             KUBECONFIG=$D/roots/config as_sudo kubeconfig --merge --data-dir $D/data | grep -o 'Permission denied'
+            echo "== device"; mknod $D/null c 1 3
+            KUBECONFIG=$D/null $M kubeconfig --merge --data-dir $D/data 2>&1 | grep -o 'not a regular.*'
+            echo "== tunnel"; $M kubeconfig --data-dir $D/data --server 127.0.0.2 > $D/other
+            k --kubeconfig $D/other get --raw /livez; echo
+            echo "== refused"; as_sudo kubeconfig --data-dir $D/data --user ada --role edt | cut -d : -f 1,2
             echo "== reset"; as_sudo reset $F | grep -E 'context.*home|Nothing'; ls -A $D/home/.kube
             """#
         )
@@ -76,6 +81,9 @@ struct UserKubeconfigTests {
                 clusters: 1
                 """,
                 "not theirs": "Permission denied",
+                "device": "not a regular file",
+                "tunnel": "ok",
+                "refused": #"Error: clusterroles.rbac.authorization.k8s.io "edt" not found"#,
                 "reset": "  the context martlet-local in /home/.kube/config\nNothing of the cluster is left.",
             ]
         )
