@@ -14,19 +14,26 @@ struct ObjectPatch: Sendable {
     private let document: JSONValue
     private let duplicates: JSONBody.Duplicates
 
+    /// Reads the patch from the body of a request.
+    ///
+    /// This is not an initializer, because the optimizer of Swift 6.3.1 crashed on the asynchronous one.
     /// - Parameter definition: the resource that is patched; nil where it is of a kind beside the resource.
-    init(_ request: ServerRequest, of definition: ResourceDefinition? = nil) async throws {
-        self.type = MediaRange(request.headers.first("content-type") ?? "")?.name ?? ""
-        self.definition = definition
-        // How lists merge, only the schema of messages tells.
+    static func read(_ request: ServerRequest, of definition: ResourceDefinition? = nil) async throws -> Self {
+        let type = MediaRange(request.headers.first("content-type") ?? "")?.name ?? ""
+        // Only the schema of a built-in kind says how its lists merge.
         let accepted = Self.accepted.filter { definition?.custom == nil || $0 != Self.strategic }
-        guard accepted.contains(self.type) else {
+        guard accepted.contains(type) else {
             guard definition?.custom != nil else { throw StatusError.unsupportedPatch }
             throw StatusError.unsupportedMediaType(accepted: accepted + [ApplyPatch.type])
         }
-        let bytes = try await request.body()
+        return try await Self(request.body(), type: type, definition: definition)
+    }
+
+    private init(_ bytes: [UInt8], type: String, definition: ResourceDefinition?) throws {
+        self.type = type
+        self.definition = definition
         var parser = JSONParser(bytes)
-        let prefix = self.type == Self.strategic ? "" : "error decoding patch: "
+        let prefix = type == Self.strategic ? "" : "error decoding patch: "
         do throws(JSONError) {
             self.document = try parser.parse()
             self.duplicates = JSONBody.Duplicates(json: parser.duplicates)
@@ -34,7 +41,7 @@ struct ObjectPatch: Sendable {
             throw StatusError.badRequest(prefix + error.message)
         }
         try RequestBody.checkCost(of: self.document)
-        guard self.type == Self.json || self.document.object != nil else {
+        guard type == Self.json || self.document.object != nil else {
             let cause = "json: cannot unmarshal \(self.document.kindName) into Go value of type map[string]interface {}"
             throw StatusError.badRequest(self.document == .null ? "Invalid JSON Patch" : prefix + cause)
         }
