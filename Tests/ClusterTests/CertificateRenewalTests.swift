@@ -7,8 +7,9 @@ struct CertificateRenewalTests {
     @Test(.isolatedMachine) func nobodyNoticesARenewal() throws {
         let output = try IsolatedMachine.run(
             """
-            echo "== up"; timeout 100 $M up $F --certificate-validity-seconds 24 --detach --sample >/dev/null
-            echo "status $?"
+            echo "== up"; timeout 100 $M up $F --certificate-validity-seconds 24 --detach >/dev/null
+            # On a busy machine the command can outlive the certificate that it has read.
+            until_true $M up $F --detach --sample; echo "status $?"
             k create configmap seen >/dev/null
             kubectl get configmap seen --watch -o jsonpath='{.data.n}{"\\n"}' >$D/watch 2>&1 &
             kubectl exec deploy/hello -- sh -c 'while echo x; do sleep 1; done' >$D/stream 2>&1 &

@@ -78,10 +78,11 @@ struct UserKubeconfig: Equatable, Sendable {
         own.users[Self.contextName] = admin.users[AdministratorFile.userName]
         own.contexts[Self.contextName] = Kubeconfig.Context(cluster: Self.contextName, user: Self.contextName)
         let entries = try YAMLReader.value(Array(own.yaml().utf8))
+        let document = try self.edit { Self.adding(entries, to: $0) }
+        // Only now, so that a reset does not complain about a file that never had the context.
         if !Self.all(in: layout).contains(self) {
             try layout.userKubeconfigs.write(layout.userKubeconfigs.lines + ["\(self.user) \(self.group) \(self.path)"])
         }
-        let document = try self.edit { Self.adding(entries, to: $0) }
         return document["current-context"]?.string == Self.contextName
             ? "kubectl and mctl use the context \(Self.contextName) in \(self.path)"
             : "`kubectl config use-context \(Self.contextName)` switches to this cluster"
