@@ -75,7 +75,7 @@ extension Cluster {
         // What a process in the background is told comes last.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
-        if self.options.endpoint != nil { configuration.cluster = ClusterConfiguration(self.identity) }
+        if self.options.endpoint != nil { configuration.cluster = StoreClusterConfiguration(self.identity) }
         return try await StoreMember.open(configuration, logger: self.logger.of("store"))
     }
 
@@ -129,7 +129,7 @@ extension Cluster {
     }
 }
 
-extension ClusterConfiguration {
+extension StoreClusterConfiguration {
     /// A control plane's member; as it is, the first of a new cluster.
     init(_ identity: ClusterIdentity) {
         let (name, urls) = (identity.options.nodeName, [identity.options.storePeerURL])

@@ -103,7 +103,7 @@ struct StoreMembership: Sendable {
         }
         let directory = try StoreDirectory(self.layout)
         try directory.moveOut(to: directory.aside(now: SystemWallClock().now()))
-        var cluster = ClusterConfiguration(identity)
+        var cluster = StoreClusterConfiguration(identity)
         cluster.isNew = false
         cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }
         // The member that was asked has applied the change for sure; it is asked first.

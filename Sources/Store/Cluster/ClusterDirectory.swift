@@ -31,7 +31,7 @@ struct ClusterDirectory: Sendable {
         }
     }
 
-    let configuration: ClusterConfiguration
+    let configuration: StoreClusterConfiguration
     let logger: Logger
 
     /// Works the numbers out, when the cluster is new; asks the others, when it exists.
@@ -40,7 +40,7 @@ struct ClusterDirectory: Sendable {
     }
 
     /// Works the numbers of a new cluster out, the same ones for every member.
-    static func findings(of configuration: ClusterConfiguration) throws(StoreError) -> Findings {
+    static func findings(of configuration: StoreClusterConfiguration) throws(StoreError) -> Findings {
         let token = configuration.token
         let members = configuration.initialMembers.map { member in
             Etcd.Member {

@@ -17,7 +17,7 @@ package struct StoreMemberConfiguration: Sendable {
     /// The maximum number of pending writes; more are refused.
     package var waitingWritesMax: Int = 10_000
     /// The clustering configuration; nil for a single member.
-    package var cluster: ClusterConfiguration?
+    package var cluster: StoreClusterConfiguration?
     /// True to force a new single-member cluster from the data on disk, whatever became of the log and the other
     /// members.
     package var forcesNewCluster = false

@@ -16,11 +16,11 @@ package struct RestoredIdentity: Sendable {
     /// Works out who takes part. Throws if that does not fit together.
     func findings() throws(SnapshotError) -> ClusterDirectory.Findings {
         do throws(StoreError) {
-            var configuration = ClusterConfiguration(
+            var configuration = StoreClusterConfiguration(
                 name: self.name,
                 peerURLs: self.peerURLs,
                 clientURLs: [],
-                initialMembers: try ClusterConfiguration.initialMembers(in: self.initialCluster)
+                initialMembers: try StoreClusterConfiguration.initialMembers(in: self.initialCluster)
             )
             configuration.token = self.clusterToken
             return try ClusterDirectory.findings(of: configuration)

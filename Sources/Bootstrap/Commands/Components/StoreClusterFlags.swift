@@ -50,7 +50,7 @@ struct StoreClusterFlags: ParsableArguments {
         name: String,
         clientURLs: [String],
         _ files: CertificateFiles
-    ) throws -> ClusterConfiguration? {
+    ) throws -> StoreClusterConfiguration? {
         guard self.isMeant else { return nil }
         let listened = Self.list(self.listenPeerUrls ?? Self.defaultURL)
         let peerURLs = self.initialAdvertisePeerUrls.map(Self.list) ?? listened
@@ -61,7 +61,7 @@ struct StoreClusterFlags: ParsableArguments {
             )
         }
         let members = try self.initialCluster.map(Self.members) ?? [.init(name: name, peerURLs: peerURLs)]
-        var cluster = ClusterConfiguration(
+        var cluster = StoreClusterConfiguration(
             name: name,
             peerURLs: peerURLs,
             clientURLs: clientURLs,
@@ -107,9 +107,9 @@ struct StoreClusterFlags: ParsableArguments {
     }
 
     /// Reads `a=URL,a=URL,b=URL`.
-    private static func members(_ text: String) throws -> [ClusterConfiguration.InitialMember] {
+    private static func members(_ text: String) throws -> [StoreClusterConfiguration.InitialMember] {
         do throws(StoreError) {
-            return try ClusterConfiguration.initialMembers(in: text)
+            return try StoreClusterConfiguration.initialMembers(in: text)
         } catch {
             throw BootstrapError(.badOption, "--initial-cluster: \(error.message)")
         }

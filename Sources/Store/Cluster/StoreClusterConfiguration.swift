@@ -2,7 +2,7 @@ internal import Core
 package import Transport
 
 /// A member's clustering configuration, for finding its peers; etcd's flags have the same names.
-package struct ClusterConfiguration: Sendable {
+package struct StoreClusterConfiguration: Sendable {
     /// A member that is named when a cluster is set up.
     package struct InitialMember: Hashable, Sendable {
         /// Its name.
