@@ -7,7 +7,8 @@ import Testing
 /// The flags that decide the IP families of a cluster.
 struct AddressFamilyFlagsTests {
     private func options(_ line: String) throws -> ClusterOptions {
-        try UpCommand.parse(["--data-dir=/nonexistent"] + line.split(separator: " ").map(String.init)).options()
+        let arguments = ["--data-dir=/nonexistent"] + line.split(separator: " ").map(String.init)
+        return try ClusterOptions(flags: CommandLineSettings(arguments).flags)
     }
 
     @Test(arguments: [

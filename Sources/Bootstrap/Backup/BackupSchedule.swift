@@ -10,11 +10,12 @@ struct BackupSchedule: Hashable, Sendable {
     struct Flags: ParsableArguments {
         @Option(help: "Directory for scheduled backups of this control plane; by default none are made.")
         var backupDir: String?
-        @Option(help: "Time between those backups.") var backupInterval = "24h"
-        @Option(help: "Number of those backups to keep.") var backupRetention = 7
-        @Option(help: "Include this node's local volumes in those backups: true or false.") var backupVolumes = false
-        @Option(help: "Encrypt those backups with the key in this file; an absolute path.") var backupKeyFile: String?
-        @Option(help: "Shell command that is given each of those backups as $1, such as: rclone copy \"$1\" remote:")
+        @Option(help: "Time between scheduled backups.") var backupInterval = "24h"
+        @Option(help: "Number of scheduled backups to keep.") var backupRetention = 7
+        @Option(help: "Include this node's local volumes in scheduled backups: true or false.") var backupVolumes =
+            false
+        @Option(help: "Encrypt scheduled backups with the key in this file.") var backupKeyFile: String?
+        @Option(help: "Shell command that is given each scheduled backup as $1, such as: rclone copy \"$1\" remote:")
         var backupCommand: String?
 
         func schedule() throws -> BackupSchedule? {
@@ -25,10 +26,6 @@ struct BackupSchedule: Hashable, Sendable {
             }
             if let path = self.backupKeyFile, !path.hasPrefix("/") {
                 throw BootstrapError(.badOption, "--backup-key-file \(path) is not an absolute path")
-            }
-            // Flags are saved one a line.
-            guard self.backupCommand?.utf8.contains(UInt8(ascii: "\n")) != true else {
-                throw BootstrapError(.badOption, "--backup-command has several lines: put them into a script")
             }
             guard directory.hasPrefix("/") else {
                 throw BootstrapError(.badOption, "--backup-dir \(directory) is not an absolute path")
@@ -63,17 +60,6 @@ struct BackupSchedule: Hashable, Sendable {
     var keyFile: String?
     /// The shell command that each backup is handed to.
     var command: String?
-
-    var flags: [String: String] {
-        var flags = [
-            "--backup-dir": self.directory, "--backup-interval": "\(self.intervalSeconds)s",
-            "--backup-retention": "\(self.retention)",
-        ]
-        if self.includesVolumes { flags["--backup-volumes"] = "true" }
-        flags["--backup-key-file"] = self.keyFile
-        flags["--backup-command"] = self.command
-        return flags
-    }
 
     /// Says so if the key cannot be used. That does not stop a start, since the cluster can run without backups.
     func warnOfUnusableKey(on console: Console) {

@@ -17,8 +17,8 @@ struct Restoration {
     /// The path of the archive's unpacked snapshot.
     let snapshot: String
     let plan: RestorePlan
-    /// The flags of the restored node.
-    let flags: [String: String]
+    /// The settings of the restored node.
+    let configuration: ClusterConfiguration
     /// The options of the node that is on this machine now, if there is one.
     let installed: ClusterOptions?
     let console: Console
@@ -73,7 +73,7 @@ struct Restoration {
             self.console.line("The former store and its keys are kept in \(aside).")
         }
         // With these flags `martlet up` refuses to start until there is a store again.
-        try SavedFlags(dataDirectory: options.dataDirectory).write(self.flags)
+        try self.configuration.save()
         try OwnedDirectory.data(options).claim(flags: options.flags)
         try layout.otherMembers.write([])
         try Files.remove(layout.kubeletKubeconfig)

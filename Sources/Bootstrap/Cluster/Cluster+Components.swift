@@ -24,7 +24,10 @@ extension Cluster {
             ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
             ("upkeep", self.keepRestored),
         ]
-        if self.options.endpoint != nil { components.append(("membership", self.keepMembership)) }
+        if self.options.isMultiNode { components.append(("membership", self.keepMembership)) }
+        if self.options.isMultiNode, self.options.externalStore != nil {
+            components.append(("leader-election", self.campaignForLease))
+        }
         if let schedule = self.options.backupSchedule {
             let (options, logger) = (self.options, self.logger.of("backup"))
             components.append(("backup", { try await schedule.run(of: options, clock: self.clock, logger: logger) }))
@@ -59,10 +62,10 @@ extension Cluster {
 
     /// The name in leader elections; nil where there can be no other candidate. One process at a time runs a node, so
     /// that after a restart it takes its own lease over without waiting.
-    private var candidate: String? { self.options.endpoint == nil ? nil : self.options.nodeName }
+    private var candidate: String? { self.options.isMultiNode ? self.options.nodeName : nil }
 
     /// Stands for election again after losing the lease, which is no failure of this control plane.
-    private static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
+    static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
         while true {
             do {
                 return try await run()
@@ -88,8 +91,9 @@ extension Cluster {
         configuration.clusterCIDRs = self.options.podRanges
         configuration.features = self.options.features
         configuration.signingAuthority = self.identity.authority
+        configuration.nodeLifecycle = try self.options.nodeLifecycle()
         configuration.terminatedPodThreshold = self.options.terminatedPodThreshold
-        if self.options.endpoint != nil {
+        if self.options.isMultiNode {
             let approver = KubeletServingApprover(reserved: self.options.reservedNames)
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }

@@ -27,23 +27,21 @@ extension Cluster {
         let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
         // The bridge from cancellation: requests that the API server still answers need the other members.
         let peers = Task {
-            guard self.options.endpoint != nil else { return }
+            guard self.options.isMultiNode else { return }
             do { try await self.servePeers(of: member) } catch { failed.finish(throwing: error) }
         }
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
             group.addPart("store's peers") { for try await _ in peerFailure {} }
-            if self.options.endpoint != nil {
+            if self.options.isMultiNode {
                 let watch = FullDiskWatch(options: self.options, member: member)
                 group.addPart("disk watch") { try await watch.run(clock: self.clock, logger: self.logger.of("store")) }
             }
             group.addTask {
-                if self.options.endpoint != nil {
+                if self.options.isMultiNode {
                     try await self.console.step("quorum") { try await self.becomeVoter(member) }
                 }
-                try await StoreError.retrying(clock: self.clock, logger: self.logger) {
-                    try await EncryptionKeys.prepare(self.layout.encryption, for: member)
-                }
+                try await self.prepareEncryption(for: member)
                 try await body(member)
             }
             defer { group.cancelAll() }
@@ -61,6 +59,18 @@ extension Cluster {
         try result?.get()
     }
 
+    /// Makes the keys for Secrets if the cluster is new, and throws if those that it has do not fit the store.
+    func prepareEncryption(for store: any KeyValueStore) async throws {
+        try await StoreError.retrying(clock: self.clock, logger: self.logger) {
+            try await EncryptionKeys.prepare(self.layout.encryption, for: store)
+            try await EncryptionKeys.check(
+                self.layout.encryption,
+                replacedBy: self.options.userEncryptionPath,
+                for: store
+            )
+        }
+    }
+
     private func openStore() async throws -> StoreMember {
         guard self.layout.hasStore || !self.options.hasStore else {
             throw BootstrapError(
@@ -70,12 +80,13 @@ extension Cluster {
             )
         }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
+        configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
         // Once only: members may have joined by the time that the store starts anew.
         configuration.forcesNewCluster = self.options.forcesNewCluster && !self.store.wasOpen
         // What a process in the background is told comes last.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
-        if self.options.endpoint != nil { configuration.cluster = StoreClusterConfiguration(self.identity) }
+        if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }
         return try await StoreMember.open(configuration, logger: self.logger.of("store"))
     }
 
@@ -115,7 +126,7 @@ extension Cluster {
 
     /// The store for etcd's clients: at the loopback, and for other control planes at the node's address.
     func runStoreServer(_ member: StoreMember) async throws {
-        let hosts = ["127.0.0.1"] + (self.options.endpoint == nil ? [] : [self.options.nodeAddress])
+        let hosts = ["127.0.0.1"] + (self.options.role == .single ? [] : [self.options.nodeAddress])
         var configuration = StoreServer.Configuration(
             listen: hosts.map { .tcp(host: $0, port: self.options.storePort) },
             tls: self.storeServerTLS

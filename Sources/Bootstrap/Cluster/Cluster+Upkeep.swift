@@ -20,7 +20,7 @@ extension Cluster {
         let interval = joinObjects == nil ? NodeComponents.upkeepInterval : NodeComponents.followInterval
         try await informers.run(passingEvery: interval) {
             await self.restore(caches: caches)
-            for keep in keepers where self.isStoreLeader { await Self.attempt(self.logger, keep) }
+            for keep in keepers where self.isLeader { await Self.attempt(self.logger, keep) }
         }
     }
 
@@ -28,10 +28,10 @@ extension Cluster {
     func restore(caches: DefaultObjects.Caches? = nil) async {
         await Self.attempt(self.logger) {
             try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches?.policy)
-            guard self.isStoreLeader, let caches else { return }
+            guard self.isLeader, let caches else { return }
             try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches.policy)
         }
-        guard self.isStoreLeader else { return }
+        guard self.isLeader else { return }
         await Self.attempt(self.logger) {
             try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
         }
@@ -50,12 +50,9 @@ extension Cluster {
         await Self.attempt(self.logger) { try await SnapshotDefinitions.install(self.ownClient, clock: self.clock) }
     }
 
-    /// Objects that name one control plane's address are kept by the store's leader, which is one that works.
-    private var isStoreLeader: Bool { self.store.member?.isLeader == true }
-
     /// After a restore or a recovery the leader may be a control plane that is no more; its Lease need not run out.
     func releaseLeasesOfFormerMembers() async {
-        guard self.options.endpoint != nil, self.store.member?.members.count == 1 else { return }
+        guard self.options.isMultiNode, self.store.member?.members.count == 1 else { return }
         for name in ["kube-controller-manager", "kube-scheduler"] {
             let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
             // Components that run alone go by names that no node can have.
@@ -73,6 +70,11 @@ extension Cluster {
         let nodes = try informers.informer(CoreV1.Node.self)
         var departures = MemberDepartures()
         try await informers.run(passingEvery: NodeComponents.followInterval) {
+            await Self.attempt(logger) {
+                for node in nodes.list() where self.isLeader && node.isLeaving {
+                    try await self.ownClient.delete(CoreV1.Node.self, name: node.metadata.name)
+                }
+            }
             guard let member = self.store.member else { return }
             let others = member.members.filter { $0.id != member.memberID }
             await Self.attempt(logger) { try StoreMembership.save(others, in: self.layout) }
@@ -85,9 +87,6 @@ extension Cluster {
                 for id in departures.departed(of: missing, now: self.clock.steady()) {
                     try await member.removeMember(id: id)
                     logger.notice("removed a store member without a Node", metadata: ["id": "\(String(id, radix: 16))"])
-                }
-                for node in nodes.list() where member.isLeader && node.isLeaving {
-                    try await self.ownClient.delete(CoreV1.Node.self, name: node.metadata.name)
                 }
             }
         }

@@ -5,6 +5,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Store
+internal import Synchronization
 internal import Transport
 
 /// The part of a control plane and its node that runs in this process: see `ProcessRole`.
@@ -20,6 +21,8 @@ final class Cluster: Sendable {
     let process: NodeProcess
     let supervisor: Supervisor
     let store = EmbeddedStore()
+    /// True while this control plane holds the Lease that `campaignForLease` stands for.
+    let holdsLease = Atomic(false)
     /// For what the cluster does by itself, told from people in the audit log.
     let ownClient: KubernetesClient
 
@@ -69,7 +72,7 @@ final class Cluster: Sendable {
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
             for (name, run) in self.upkeep { group.addTask { try await self.supervise(name, run) } }
-            if self.options.endpoint != nil { group.addTask { try await self.followSharedKeys() } }
+            if self.options.isMultiNode { group.addTask { try await self.followSharedKeys() } }
             try await didBecomeReady()
             for try await _ in group {}
         }
@@ -82,7 +85,7 @@ final class Cluster: Sendable {
             group.addPart("certificate renewal") { await CertificateRenewal(self.identity).run(clock: self.clock) }
             group.addPart("CA rotation") {
                 let interval =
-                    self.options.endpoint == nil ? NodeComponents.upkeepInterval : NodeComponents.followInterval
+                    self.options.role == .single ? NodeComponents.upkeepInterval : NodeComponents.followInterval
                 let keys = self.identity.keys
                 while self.process.board.keys.read() == keys { try await self.clock.tick(every: interval) }
                 throw AuthorityRotated()
@@ -106,34 +109,41 @@ final class Cluster: Sendable {
 
     /// Store and API server. Whichever ends, both start anew: the server sits on the store directly.
     private func runControlPlane(didBeginToServe: @escaping @Sendable () -> Void) async throws {
-        try await self.withStore { try await self.serve($0, didBeginToServe) }
+        guard let external = self.options.externalStore else {
+            return try await self.withStore { try await self.serve($0, member: $0, didBeginToServe) }
+        }
+        try await self.withExternalStore(external) { try await self.serve($0, member: nil, didBeginToServe) }
     }
 
-    private func serve(_ member: StoreMember, _ didBegin: @Sendable () -> Void) async throws {
-        var configuration = self.apiServerConfiguration()
-        configuration.shouldWithdraw = { FullDiskWatch(options: self.options, member: member).isFull }
-        let server = try APIServer(configuration: configuration, store: member, logger: self.logger.of("apiserver"))
+    /// - Parameter member: the same as `store` if that is the built-in one.
+    private func serve(_ store: any KeyValueStore, member: StoreMember?, _ didBegin: @Sendable () -> Void) async throws
+    {
+        var configuration = try self.apiServerConfiguration()
+        if let member { configuration.shouldWithdraw = { FullDiskWatch(options: self.options, member: member).isFull } }
+        let server = try APIServer(configuration: configuration, store: store, logger: self.logger.of("apiserver"))
         try await withThrowingTaskGroup(of: Void.self) { group in
             try await self.console.step("API server") {
                 try await server.bind()
-                group.addPart("API server") { try await self.withVirtualIP(of: member) { try await server.run() } }
+                group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
                 group.addTask { _ = try await self.readiness.report() }
                 // That there is an answer: parts end only by an error.
                 try await group.next()
             }
             didBegin()
-            group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
+            if let member {
+                group.addTask { try await self.supervise("store") { try await self.runStoreServer(member) } }
+            }
             try await group.next()
         }
     }
 
-    /// Holds the virtual IP, as the store's leader, until `body` has ended: its last answers leave from that address.
-    private func withVirtualIP(of member: StoreMember, _ body: () async throws -> Void) async throws {
+    /// Holds the virtual IP, as the leader, until `body` has ended: its last answers leave from that address.
+    private func withVirtualIP(_ body: () async throws -> Void) async throws {
         guard let address = self.options.virtualIP else { return try await body() }
         let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
         let logger = self.logger.of("virtual-ip")
         // The bridge from cancellation, which would take the address away first.
-        let holding = Task { await holder.run(logger: logger) { member.isLeader } }
+        let holding = Task { await holder.run(logger: logger) { self.isLeader } }
         var failure: (any Error)?
         do { try await body() } catch { failure = error }
         holding.cancel()
@@ -145,7 +155,7 @@ final class Cluster: Sendable {
         NodeReadiness(name: self.options.nodeName, client: self.ownClient, clock: self.clock)
     }
 
-    private func apiServerConfiguration() -> APIServer.Configuration {
+    private func apiServerConfiguration() throws -> APIServer.Configuration {
         var configuration = APIServer.Configuration(
             tls: TLSServerConfiguration(
                 certificate: self.identity.certificate(.apiServer),
@@ -154,18 +164,11 @@ final class Cluster: Sendable {
             )
         )
         configuration.addresses = [.tcp(host: self.options.anyAddress, port: self.options.securePort)]
-        configuration.encryptionProviderConfig = self.layout.encryption
         configuration.serviceAccountKey = self.identity.serviceAccountKey
-        configuration.takesBootstrapTokens = true
-        if self.options.endpoint != nil { configuration.anonymousPaths?.insert(ClusterInfo.path) }
-        configuration.features = self.options.features
-        configuration.audit = self.options.audit
-        self.options.admission.apply(to: &configuration)
-        configuration.serviceCIDRs = self.options.serviceRanges.map(\.description)
-        configuration.advertiseAddress = self.options.nodeAddress
+        try self.options.apply(to: &configuration)
         configuration.clock = self.clock
         configuration.runsControlLoops = true
-        configuration.sharesStore = self.options.endpoint != nil
+        configuration.sharesStore = self.options.isMultiNode || self.options.externalStore != nil
         configuration.componentHealth = { self.process.board.health(now: self.clock.steady()) }
         var kubelets = TLSClientConfiguration(trust: .authorities(pem: self.identity.authority.certificatePEM))
         kubelets.certificate = self.identity.certificate(.kubeletClient)

@@ -70,6 +70,8 @@ extension ClusterOptions {
             address: layout.runtimeSocket,
             root: self.dataDirectory,
             state: self.stateDirectory,
+            foreignShimPath: self.foreignShimPath,
+            ociRuntime: self.ociRuntime,
             cniConfDir: self.hasExternalNetwork ? "/etc/cni/net.d" : layout.networkConfiguration,
             cgroupParent: "/" + self.cgroupName,
             registryConfigPath: self.registryConfigPath

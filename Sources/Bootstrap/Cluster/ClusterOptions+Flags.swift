@@ -6,10 +6,11 @@ internal import KubernetesAPI
 internal import Proxy
 
 extension ClusterOptions {
-    /// The flags of `martlet up` that lead to these options, by name.
+    /// The flags that lead to these options, by name. Values that can be written in several ways are in one of them.
     package var flags: [String: String] {
         let features = Feature.allCases.filter { self.features.has($0) }.map { "\($0.rawValue)=true" }
-        var flags = [
+        let always = [
+            "--role": self.role.rawValue,
             "--data-dir": self.dataDirectory,
             "--state-dir": self.stateDirectory,
             "--kubeconfig": self.kubeconfigPath,
@@ -31,64 +32,44 @@ extension ClusterOptions {
             "--certificate-validity-seconds": "\(self.certificateValidity.components.seconds)",
             "--terminated-pod-gc-threshold": "\(self.terminatedPodThreshold)",
             "--feature-gates": features.joined(separator: ","),
+            "--control-plane-endpoint": self.endpoint?.description ?? "",
+            "--network-backend": self.networkBackend.rawValue,
+            "--control-plane-vip": self.virtualIP?.description ?? "",
+            "--apiserver-cert-extra-sans": self.extraServerNames.joined(separator: ","),
+            "--skip-phases": self.skippedPhases.map(\.rawValue).sorted().joined(separator: ","),
         ]
-        if self.endpoint != nil || self.localNodes != nil {
-            flags["--control-plane-endpoint"] = self.endpoint?.description ?? ""
-            flags["--network-backend"] = self.networkBackend.rawValue
-            flags["--control-plane-vip"] = self.virtualIP?.description ?? ""
-            flags["--apiserver-cert-extra-sans"] = self.extraServerNames.joined(separator: ",")
-            flags["--skip-phases"] = self.skippedPhases.map(\.rawValue).sorted().joined(separator: ",")
-        }
-        if !self.hasLoadBalancers { flags["--load-balancers"] = "false" }
+        var flags = self.givenFlags.merging(always) { $1 }
+        flags["--load-balancers"] = self.hasLoadBalancers ? nil : "false"
         flags["--load-balancer-pool"] = self.loadBalancerPool?.description
-        if self.hasCloudProvider { flags["--cloud-provider"] = "external" }
-        if !self.hasLocalVolumes { flags["--local-volumes"] = "false" }
-        if !self.hasIngress { flags["--ingress"] = "false" }
-        if self.ingressHTTPPort != 80 { flags["--ingress-http-port"] = "\(self.ingressHTTPPort)" }
-        if self.ingressHTTPSPort != 443 { flags["--ingress-https-port"] = "\(self.ingressHTTPSPort)" }
-        if !self.ingressNodes.isEverything { flags["--ingress-node-selector"] = self.ingressNodes.description }
-        if self.installsSnapshotDefinitions { flags["--volume-snapshots"] = "true" }
-        if self.hasAdminNetworkPolicy { flags["--admin-network-policy"] = "true" }
-        if self.isWorker { flags["--worker"] = "true" }
-        if self.hasStore { flags["--has-store"] = "true" }
-        if self.isInKubeadmCluster { flags["--kubeadm-cluster"] = "true" }
-        for more in [self.serverFlags, self.backupSchedule?.flags, self.localNodes?.flags] {
-            flags.merge(more ?? [:]) { own, _ in own }
-        }
+        flags["--cloud-provider"] = self.hasCloudProvider ? "external" : nil
+        flags["--local-volumes"] = self.hasLocalVolumes ? nil : "false"
+        flags["--ingress"] = self.hasIngress ? nil : "false"
+        flags["--ingress-http-port"] = self.ingressHTTPPort == 80 ? nil : "\(self.ingressHTTPPort)"
+        flags["--ingress-https-port"] = self.ingressHTTPSPort == 443 ? nil : "\(self.ingressHTTPSPort)"
+        flags["--ingress-node-selector"] = self.ingressNodes.isEverything ? nil : self.ingressNodes.description
+        flags["--volume-snapshots"] = self.installsSnapshotDefinitions ? "true" : nil
+        flags["--admin-network-policy"] = self.hasAdminNetworkPolicy ? "true" : nil
+        flags["--has-store"] = self.hasStore ? "true" : nil
+        flags["--kubeadm-cluster"] = self.isInKubeadmCluster ? "true" : nil
+        for flag in LocalCluster.Shape.flagNames { flags[flag] = self.localNodes?.flags[flag] }
         return flags
     }
 
     /// The flags that all nodes of a cluster have in common.
-    static let clusterWideFlags: Set = [
-        "--pod-cidr", "--service-cidr", "--cluster-domain", "--network-backend", "--feature-gates", "--skip-phases",
-        "--local-volumes", "--volume-snapshots", "--admin-network-policy",
-        "--ingress", "--ingress-http-port", "--ingress-https-port",
-    ]
+    static let clusterWideFlags = Set(Setting.all.filter { $0.scope == .cluster }.map(\.flag))
 
     /// The flags that all control planes have in common, beside `clusterWideFlags`.
     var controlPlaneFlags: [String: String] {
-        var names = Set(self.serverFlags.keys).union([
-            "--secure-port", "--control-plane-vip", "--apiserver-cert-extra-sans", "--terminated-pod-gc-threshold",
-            "--load-balancers", "--load-balancer-pool", "--ingress-node-selector",
-        ])
+        var flags = self.flags.filter { Setting.scope(of: $0.key) == .allControlPlanes || $0.key == "--secure-port" }
         // Without a load balancer or a virtual IP, each names itself.
-        if self.endpoint != self.ownEndpoint { names.insert("--control-plane-endpoint") }
-        return self.flags.filter { names.contains($0.key) }
+        if self.endpoint == self.ownEndpoint { flags["--control-plane-endpoint"] = nil }
+        return flags.filter { Setting.isSet($0.key, to: $0.value) }
     }
 
     /// The settings of the cluster rather than of this machine, without the address at which it is reached.
     var sharedFlags: [String: String] {
         let all = self.controlPlaneFlags.merging(self.flags.filter { Self.clusterWideFlags.contains($0.key) }) { $1 }
         return all.filter { !$0.key.hasPrefix("--control-plane-") }
-    }
-
-    /// The options to which these flags of `martlet up` lead.
-    init(flags: [String: String]) throws {
-        do {
-            self = try UpCommand.parse(SavedFlags.arguments(flags)).options()
-        } catch {
-            throw BootstrapError(.badOption, UpCommand.message(for: error))
-        }
     }
 
     /// The arguments that start a node whose flags are saved.

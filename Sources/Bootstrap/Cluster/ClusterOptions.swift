@@ -7,15 +7,17 @@ internal import Proxy
 package struct ClusterOptions: Hashable, Sendable {
     static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
     static let defaultDataDirectory = "/var/lib/martlet"
+    static let defaultStateDirectory = "/run/martlet"
+    static let defaultRegistryConfigPath = "/etc/martlet/certs.d"
 
     /// The directory for persistent data, which must survive a reboot.
     package var dataDirectory = Self.defaultDataDirectory
     /// The directory for runtime state, which need not survive a reboot: sockets, sandboxes, the log.
-    package var stateDirectory = "/run/martlet"
+    package var stateDirectory = Self.defaultStateDirectory
     /// The path to which the admin kubeconfig is written.
     package var kubeconfigPath = Self.defaultKubeconfigPath
     /// The registry mirror configuration: a directory laid out like containerd's `certs.d`.
-    package var registryConfigPath = "/etc/martlet/certs.d"
+    package var registryConfigPath = Self.defaultRegistryConfigPath
     /// The node's name; by default the machine's.
     package var nodeName: String
     /// The node's address of the cluster's primary IP family.
@@ -75,12 +77,24 @@ package struct ClusterOptions: Hashable, Sendable {
     package var admission = AdmissionOptions.cluster
     /// The API server's audit logging settings; nil: no audit log.
     package var audit: APIServer.AuditConfiguration?
-    /// The flags that say so, as they were given, by name.
-    package var serverFlags: [String: String] = [:]
+    /// The flags from which these options were made, by name. Those of components are known only from here.
+    var givenFlags: [String: String] = [:]
+    /// The machine's part in its cluster.
+    var role = NodeRole.single
+    /// The etcd cluster that takes the place of the built-in store, if any.
+    var externalStore: ExternalStore?
+    /// The size of the built-in store above which writes are refused; nil for the store's default.
+    var storeQuotaBytes: Int?
+    /// The container runtime that takes the place of the built-in one, if any.
+    var externalRuntime: ExternalRuntime?
+    /// The OCI runtime that the built-in runtime calls; nil to let it choose.
+    var ociRuntime: String?
+    /// The containerd shim that the built-in runtime uses instead of its own, if any.
+    var foreignShimPath: String?
+    /// The labels and taints of the Node.
+    var marks = NodeMarks()
     /// The API server's address for other nodes; nil for a cluster that none can join.
     var endpoint: ControlPlaneEndpoint?
-    /// True on a node that has joined, and runs no control plane.
-    var isWorker = false
     /// True if `nodeAddress` was given, and not detected.
     var isNodeAddressFixed = false
     /// True if `secondNodeAddress` was given. Else it is never saved: a prefix of IPv6 may be another every day.
@@ -122,6 +136,12 @@ package struct ClusterOptions: Hashable, Sendable {
         self.serviceRange = serviceRange
     }
 
+    /// True on a node that has joined, and runs no control plane.
+    var isWorker: Bool { self.role == .worker }
+
+    /// True in a cluster that other machines can join.
+    var isMultiNode: Bool { self.role != .single }
+
     /// The node's part of the pods' addresses of the primary IP family.
     package var nodePodRange: CIDR { self.nodePodRanges[0] }
 
@@ -143,7 +163,7 @@ package struct ClusterOptions: Hashable, Sendable {
     /// The name suffix that tells this cluster's kernel objects from other clusters'; empty for the default
     /// directories.
     package var suffix: String {
-        if self.stateDirectory == "/run/martlet" { return "" }
+        if self.stateDirectory == Self.defaultStateDirectory { return "" }
         // FNV-1a: stable across runs, unlike Swift's own hashes.
         let hash = self.stateDirectory.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 }
         return "-" + String(hash, radix: 36)
@@ -177,7 +197,7 @@ package struct ClusterOptions: Hashable, Sendable {
     var storePeerURL: String { "https://\(self.nodeAddress.asURLHost):\(self.storePeerPort)" }
 
     /// True if the pod network is left to a CNI provider.
-    var hasExternalNetwork: Bool { self.endpoint != nil && self.networkBackend == .external }
+    var hasExternalNetwork: Bool { self.networkBackend == .external && self.localNodes == nil }
 
     /// The cluster's address ranges, each with its flag.
     var ranges: [(flag: String, range: CIDR)] {

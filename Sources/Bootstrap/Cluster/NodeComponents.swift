@@ -38,7 +38,7 @@ struct NodeComponents: Sendable {
 
     /// One life of the components, which ends when the node's address or pod CIDR changes. Containers outlive it.
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
-        guard self.options.endpoint != nil else { return try await self.serve(didBecomeReady) }
+        guard self.options.isMultiNode else { return try await self.serve(didBecomeReady) }
         var node = self
         node.options = try await self.console.step("pod CIDR") { try await self.registration.register() }
         try await node.stopPodsOfFormerRange()
@@ -47,7 +47,7 @@ struct NodeComponents: Sendable {
 
     private func serve(_ didBecomeReady: @escaping @Sendable () -> Void) async throws {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
-        readiness.awaitsNetwork = self.options.hasExternalNetwork
+        readiness.awaitsNetwork = self.options.hasExternalNetwork || self.options.externalRuntime != nil
         let last = try await readiness.formerReport()
         if !self.options.hasIngress { try await self.options.haproxy.stop() }
         try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
@@ -56,6 +56,7 @@ struct NodeComponents: Sendable {
             }
             group.addTask {
                 try await self.console.step("node") { try await readiness.wait(after: last) }
+                await Cluster.attempt(self.logger) { try await self.registration.applyMarks(isFirst: true) }
                 didBecomeReady()
             }
             group.addPart("quarantine") {
@@ -69,9 +70,11 @@ struct NodeComponents: Sendable {
                 while true {
                     try await self.clock.tick(every: Self.upkeepInterval)
                     await Cluster.attempt(self.logger) { try await self.keepNetworkConfiguration() }
+                    guard !self.options.marks.isEmpty else { continue }
+                    await Cluster.attempt(self.logger) { try await self.registration.applyMarks(isFirst: false) }
                 }
             }
-            if self.options.endpoint != nil {
+            if self.options.isMultiNode {
                 group.addPart("registration") { try await self.registration.keep(as: self.options) }
             }
             for try await _ in group {}
@@ -104,7 +107,10 @@ struct NodeComponents: Sendable {
     private var all: [Component] {
         // A CNI provider enforces NetworkPolicies itself.
         let attachments = self.options.hasExternalNetwork ? nil : AttachedPods(clock: self.clock)
-        var all: [Component] = [("runtime", { try await self.runRuntime(attachments) }), ("kubelet", self.runKubelet)]
+        var all: [Component] = [("kubelet", self.runKubelet)]
+        if self.options.externalRuntime == nil {
+            all.insert(("runtime", { try await self.runRuntime(attachments) }), at: 0)
+        }
         if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
         if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
         if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
@@ -113,7 +119,7 @@ struct NodeComponents: Sendable {
         if self.options.hasLocalVolumes, !self.options.isInKubeadmCluster {
             all.append(("local-volumes", self.runVolumeDriver))
         }
-        if self.options.endpoint != nil, !self.options.hasExternalNetwork {
+        if self.options.isMultiNode, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
         return all + self.balancerComponents
@@ -126,7 +132,7 @@ struct NodeComponents: Sendable {
             return
         }
         try await self.console.step("pods of the former pod CIDR") {
-            try await RuntimeShutdown.run(self.options.runtimeConfiguration, logger: self.logger)
+            try await self.options.stopPods(logger: self.logger)
             try await PodBridge(options: self.options).remove()
         }
     }
@@ -137,7 +143,7 @@ struct NodeComponents: Sendable {
         if self.options.hasIPv6 { try IPv6Settings.enableForwarding() }
         guard !self.options.hasExternalNetwork else { return }
         try await PodBridge(options: self.options).ensure()
-        let backend = self.options.endpoint == nil ? nil : self.options.networkBackend
+        let backend = self.options.role == .single ? nil : self.options.networkBackend
         let network = try NetworkTemplate.bridge(
             name: self.options.tableName,
             bridge: self.options.bridgeName,
@@ -198,24 +204,9 @@ struct NodeComponents: Sendable {
     }
 
     private func runKubelet() async throws {
+        if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
         await Cluster.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
-        var configuration = Kubelet.Configuration(
-            nodeName: self.options.nodeName,
-            nodeIPs: self.options.nodeAddresses.map(\.description),
-            runtimeSocketPath: self.layout.runtimeSocket
-        )
-        configuration.rootDirectory = self.layout.kubelet
-        configuration.podLogsDirectory = self.layout.podLogs
-        configuration.podManifestPath = self.layout.manifests
-        configuration.clusterDNS = [self.options.dnsServiceAddress]
-        configuration.clusterDomain = self.options.domain
-        configuration.hasCloudProvider = self.options.hasCloudProvider
-        configuration.address = self.options.anyAddress
-        configuration.port = self.options.kubeletPort
-        configuration.cgroupRoot = "/" + self.options.cgroupName
-        configuration.filtersAllCalls = self.options.seccompDefault
-        configuration.podProcessesMax = self.options.podProcessesMax
-        configuration.features = self.options.features
+        var configuration = try self.options.kubeletConfiguration()
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }
 
@@ -249,7 +240,7 @@ struct NodeComponents: Sendable {
             (configuration.healthPort, configuration.metricsPort) = ProxyConfiguration.standardPorts
         }
         configuration.tableName = self.options.tableName
-        if self.options.endpoint != nil, !self.options.skippedPhases.contains(.dns) {
+        if self.options.isMultiNode, !self.options.skippedPhases.contains(.dns) {
             configuration.localSlices = [DefaultObjects(options: self.options).dnsSlice]
         }
         try await ServiceProxy(
@@ -274,6 +265,10 @@ struct NodeComponents: Sendable {
         )
         configuration.ignoredServers = self.options.dnsServiceAddresses
         configuration.nodeName = self.options.nodeName
+        // CoreDNS would get this file from the kubelet, as any pod does.
+        if let path = self.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty {
+            configuration.resolverPath = path
+        }
         try await DNSServer(
             configuration: configuration,
             client: try self.client(.dns),

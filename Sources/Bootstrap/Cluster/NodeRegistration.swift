@@ -65,6 +65,25 @@ struct NodeRegistration: Sendable {
         }
     }
 
+    /// Brings the Node's labels and taints into line with a change of the settings.
+    /// - Parameter isFirst: true to warn of taints that a worker may not change itself, which is done once per start.
+    func applyMarks(isFirst: Bool) async throws {
+        for attempt in 1... {
+            let node: CoreV1.Node = try await self.client.get(name: self.options.nodeName)
+            let labelled = self.options.marks.labelling(node)
+            var wanted = self.options.marks.tainting(labelled)
+            if self.options.isWorker, wanted.spec.taints != node.spec.taints {
+                wanted = labelled
+                let remedy = "an administrator must change them with `kubectl taint node \(node.metadata.name)`"
+                if isFirst { self.logger.warning("the Node does not have the configured taints: \(remedy)") }
+            }
+            do {
+                if wanted != node { try await self.client.update(wanted) }
+                return
+            } catch let error as StatusError where error.status.code == 409 && attempt < 5 {}
+        }
+    }
+
     /// False where nothing of Martlet's uses the pod CIDR: a CNI provider may manage addresses by itself.
     private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
 
@@ -90,6 +109,7 @@ struct NodeRegistration: Sendable {
             return try await self.client.get(name: self.options.nodeName)
         } catch let error as StatusError where error.isNotFound {
             var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
+            node = self.options.marks.tainting(self.options.marks.labelling(node))
             if self.options.hasCloudProvider {
                 // The kubelet finds the Node made, and may not taint it then.
                 let addresses = [self.detectedAddress ?? self.options.nodeAddress, self.secondAddress?.description]

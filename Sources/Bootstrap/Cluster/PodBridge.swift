@@ -13,7 +13,8 @@ struct PodBridge {
 
     /// Makes what is missing, once the node's pod CIDRs are known.
     func ensure() async throws {
-        guard self.options.endpoint == nil || !self.options.assignedPodRanges.isEmpty else { return }
+        guard !self.options.hasExternalNetwork else { return }
+        guard self.options.role == .single || !self.options.assignedPodRanges.isEmpty else { return }
         for (range, services) in zip(self.options.nodePodRanges, self.options.serviceRanges) {
             guard let gateway = range.address(at: 1) else { continue }
             let hasNetwork = self.options.nodeAddresses.contains { $0.family == range.family && $0 != gateway }

@@ -44,7 +44,7 @@ struct PolicyObjects: Sendable {
             $0.metadata = role.metadata
             $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: Self.roleName)
             $0.subjects = [RBACV1.Subject(kind: "User", name: "system:kube-proxy")]
-            if self.options.endpoint != nil { $0.subjects.append(Self.nodes) }
+            if self.options.isMultiNode { $0.subjects.append(Self.nodes) }
         }
         try await DefaultObjects.keep(binding: binding, client, cache: caches?.bindings)
     }

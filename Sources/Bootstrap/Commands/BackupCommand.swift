@@ -58,6 +58,11 @@ struct BackupCommand: AsyncParsableCommand {
         for warning in warnings + (self.volumes ? await self.omissions(options) : []) {
             console.line(BackupSchedule.warningPrefix + warning)
         }
+        if let path = options.userEncryptionPath {
+            console.line(
+                "\(BackupSchedule.warningPrefix)its Secrets cannot be read without \(path), which is not in it"
+            )
+        }
         if !self.volumes, VolumeDirectory(root: ClusterLayout(options).volumes).holdsData {
             console.line("The data of this node's volumes are not in it: --volumes includes them.")
         }

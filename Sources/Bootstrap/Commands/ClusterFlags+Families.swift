@@ -43,9 +43,7 @@ extension ClusterFlags {
 
     /// The families of a cluster that exists, which stay whatever networks its machine has by now.
     private var formerFamilies: [IPFamily]? {
-        guard let marker = DirectoryMarker.read(in: self.dataDir), Files.exists("\(self.dataDir)/store") else {
-            return nil
-        }
+        guard let marker = DirectoryMarker.ofCluster(in: self.dataDir) else { return nil }
         let ranges = marker.flags["--service-cidr"].flatMap { try? FamilyList.ranges($0, flag: "") }
         return ranges?.map(\.family) ?? [.ipv4]
     }

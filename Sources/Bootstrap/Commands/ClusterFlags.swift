@@ -1,25 +1,26 @@
 internal import ArgumentParser
 internal import Core
+internal import KubernetesAPI
 
 /// The flags that say which cluster is meant: the same for all commands that work on one.
 struct ClusterFlags: ParsableArguments {
     /// The flags' second names, most of them kubeadm's.
-    static let aliases: [Substring: Substring] = [
+    static let aliases: [String: String] = [
         "--etcd-port": "--store-port", "--apiserver-advertise-address": "--node-ip", "--pod-network-cidr": "--pod-cidr",
         "--apiserver-bind-port": "--secure-port", "--service-dns-domain": "--cluster-domain",
     ]
 
     @Option(help: "Directory for persistent data, which must survive a reboot.")
-    var dataDir = ClusterOptions.defaultDataDirectory
+    var dataDir = ConfigurationFile.dataDirectory
 
     @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
-    var stateDir = "/run/martlet"
+    var stateDir = ConfigurationFile.stateDirectory
 
     @Option(help: "Path to write the admin kubeconfig to.")
     var kubeconfig = ClusterOptions.defaultKubeconfigPath
 
     @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
-    var registryConfigPath = "/etc/martlet/certs.d"
+    var registryConfigPath = ClusterOptions.defaultRegistryConfigPath
 
     @Option(help: "Node name; by default the hostname.")
     var nodeName: String?
@@ -54,7 +55,7 @@ struct ClusterFlags: ParsableArguments {
     )
     var podCIDR: String?
 
-    @Option(help: "CIDR ranges for Service cluster IPs, likewise; by default 10.96.0.0/12 and fd00:10:96::/112.")
+    @Option(help: "CIDR ranges for Service IPs, one per IP family; by default 10.96.0.0/12 and fd00:10:96::/112.")
     var serviceCIDR: String?
 
     @Option(name: [.long, .customLong("service-dns-domain")], help: "The cluster's DNS domain.")
@@ -75,13 +76,18 @@ struct ClusterFlags: ParsableArguments {
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.")
     var podMaxPids: Int64 = 4096
 
-    @Option(help: "KubeSchedulerConfiguration file, with the scheduler's profiles and extenders; an absolute path.")
+    @Option(help: "KubeSchedulerConfiguration file, with the scheduler's profiles and extenders.")
     var schedulerConfig = ""
 
     @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 1000
 
-    @Option(help: ArgumentHelp("How many seconds certificates hold; a year by default.", visibility: .hidden))
+    @Option(
+        help: ArgumentHelp(
+            "The number of seconds for which the components' certificates are valid.",
+            visibility: .hidden
+        )
+    )
     var certificateValiditySeconds = 365 * 86_400
 
     @Option(help: "Preflight checks to ignore, separated by commas, or `all`.")
@@ -120,6 +126,9 @@ struct ClusterFlags: ParsableArguments {
         options.ignoredChecks = Set(self.ignorePreflightErrors.lowercased().split(separator: ",").map(String.init))
         options.kubeletPort = self.kubeletPort
         options.dnsPort = self.dnsPort
+        if let problem = NameRules.dnsSubdomain(self.clusterDomain.lowercased()).first {
+            throw BootstrapError(.badOption, "--cluster-domain \(self.clusterDomain): \(problem)")
+        }
         options.domain = self.clusterDomain
         try self.balancers.apply(to: &options)
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {

@@ -13,12 +13,16 @@ struct ImageCommand: AsyncParsableCommand {
     /// The flags that locate the image store.
     struct Flags: ParsableArguments {
         @Option(help: "The cluster's data directory.")
-        var dataDir = ClusterOptions.defaultDataDirectory
+        var dataDir = ConfigurationFile.dataDirectory
 
         /// The node's image store, or that of each local node.
         func stores() throws -> [ImageStore] {
             try HostRequirements.check()
-            let local = (try? InstalledNode.options(in: self.dataDir)).flatMap(LocalCluster.init)
+            let installed = try? InstalledNode.options(in: self.dataDir)
+            if let socket = installed?.externalRuntime?.socket {
+                throw BootstrapError(.badOption, "the runtime at \(socket) has this node's images: use its own tools")
+            }
+            let local = installed.flatMap(LocalCluster.init)
             let directories = local?.nodes.map(\.options.dataDirectory) ?? [self.dataDir]
             return try directories.map { try ImageStore(directory: "\($0)/images") }
         }

@@ -16,7 +16,8 @@ struct JoinCommand: AsyncParsableCommand {
         abstract: "Join a cluster, with the command that `martlet init` printed.",
         discussion: """
             The node runs in the background; after a reboot or `martlet stop`, `martlet up` starts it again. Address \
-            ranges, DNS domain and feature gates are the cluster's. A worker can also join a cluster of kubeadm's.
+            ranges, DNS domain and feature gates are the cluster's. A worker can also join a cluster of kubeadm's, \
+            and --config also takes a configuration file of kubeadm's.
             """
     )
 
@@ -28,8 +29,7 @@ struct JoinCommand: AsyncParsableCommand {
     @Option(help: "With --control-plane: the key of the uploaded certificates.") var certificateKey: String?
     @Flag(help: "Join although the cluster's CA is not the one that this node knows, as after a restore.")
     var trustNewCa = false
-    @OptionGroup var cluster: ClusterFlags
-    @OptionGroup var backup: BackupSchedule.Flags
+    @OptionGroup var node: NodeFlags
     @OptionGroup var kubeadm: KubeadmFlags
     @OptionGroup var logging: LoggingFlags
 
@@ -41,10 +41,11 @@ struct JoinCommand: AsyncParsableCommand {
 
     func run() async throws {
         try HostRequirements.check()
-        try await (self.kubeadm.arguments(for: .join).map { try Self.parse($0) } ?? self).join()
+        let arguments = try KubeadmFlags.arguments(for: .join)
+        try await Self.parse(arguments).join(ClusterConfiguration(arguments: arguments))
     }
 
-    private func join() async throws {
+    private func join(_ configuration: ClusterConfiguration) async throws {
         let hashes = self.discoveryTokenCaCertHash.flatMap { $0.lowercased().split(separator: ",").map(String.init) }
         guard let endpoint, let token = try self.token.map(BootstrapToken.parse), !hashes.isEmpty else {
             throw ValidationError("HOST:PORT, --token and --discovery-token-ca-cert-hash are needed, or --config")
@@ -54,8 +55,8 @@ struct JoinCommand: AsyncParsableCommand {
         }
         let key = try self.certificateKey.map(CertificateKey.parse)
         let (console, logger) = (Console(), self.logging.logger())
-        var own = try self.cluster.options(preferring: self.families(endpoint))
-        if !own.isNodeAddressFixed { own.nodeAddress = own.address(towards: endpoint) ?? own.nodeAddress }
+        var configuration = configuration
+        let own = try self.ownOptions(&configuration, joining: endpoint)
         let info = try await console.step("discovery") { [isMember = ClusterLayout(own).hasStore] in
             do {
                 return try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
@@ -80,20 +81,18 @@ struct JoinCommand: AsyncParsableCommand {
             invitation.keys = try await UploadedCertificates.download(sealedWith: key, client)
             return invitation
         }
-        let flags = try self.flags(own, joining: endpoint, invitation.configuration)
-        let options = try ClusterOptions(flags: flags)
+        let options = try self.options(&configuration, own: own, joining: endpoint, invitation.configuration)
         try options.checkIsOnNetwork()
         if options.isWorker, !options.isInKubeadmCluster {
             try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneFlags)
         }
         let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
-        guard try await self.kubeadm.begin(Preflight(options: options, found: problems), console: console) else {
-            return
-        }
+        let preflight = Preflight(options: options, found: problems)
+        guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.
-            try SavedFlags(dataDirectory: options.dataDirectory).write(flags)
+            try configuration.save()
             if let keys = invitation.keys, let url = invitation.configuration.storeURL {
                 return try await console.step("store member") {
                     try await Self.joinStore(at: url, with: keys, as: options, logger: logger)
@@ -108,35 +107,58 @@ struct JoinCommand: AsyncParsableCommand {
         try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
     }
 
-    /// The IP families until the cluster has told its own.
-    private func families(_ endpoint: ControlPlaneEndpoint) -> [IPFamily]? {
-        self.cluster.nodeIP == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
+    /// The machine's options before it knows the cluster's.
+    private func ownOptions(
+        _ configuration: inout ClusterConfiguration,
+        joining endpoint: ControlPlaneEndpoint
+    ) throws -> ClusterOptions {
+        configuration.forgetLostAddress()
+        // Those of an earlier join may be out of date.
+        configuration.flags = configuration.flags.filter { flag, _ in
+            !Setting.scope(of: flag).isShared || configuration.isAsked(flag)
+        }
+        try configuration.assume(self.controlPlane ? .controlPlane : .worker)
+        let families = configuration.flags["--node-ip"] == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
+        var own = try configuration.options(preferring: families)
+        if !own.isNodeAddressFixed { own.nodeAddress = own.address(towards: endpoint) ?? own.nodeAddress }
+        return own
     }
 
-    /// The flags to save: this machine's, and over them the cluster's.
-    private func flags(
-        _ own: ClusterOptions,
+    /// Adds the cluster's settings to the machine's. Throws if the machine asks for others.
+    private func options(
+        _ configuration: inout ClusterConfiguration,
+        own: ClusterOptions,
         joining endpoint: ControlPlaneEndpoint,
         _ shared: SharedConfiguration
-    ) throws -> [String: String] {
-        var flags = own.flags.filter { !ClusterOptions.clusterWideFlags.contains($0.key) }
+    ) throws -> ClusterOptions {
+        var flags = own.flags.filter { !Setting.scope(of: $0.key).isShared }
         flags.merge(shared.nodeFlags) { _, shared in shared }
         // Without the flag, a worker follows its address when that changes.
-        flags["--node-ip"] = self.cluster.nodeIP
-        guard self.controlPlane else {
-            guard try self.backup.schedule() == nil else { throw ValidationError("--backup-dir needs --control-plane") }
-            flags["--worker"] = "true"
-            flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
+        flags["--node-ip"] = configuration.flags["--node-ip"]
+        flags["--has-store"] = self.controlPlane ? "true" : nil
+        flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
+        if self.controlPlane {
+            flags.merge(shared.controlPlaneFlags) { _, shared in shared }
+            // Each machine may keep a file in a place of its own.
+            for (flag, path) in own.flags where Setting.byFlag[flag]?.form == .path && flags[flag] != nil {
+                flags[flag] = path
+            }
+            var node = try ClusterOptions(flags: flags)
+            if !node.isNodeAddressFixed { node.nodeAddress = node.address(towards: endpoint) ?? node.nodeAddress }
+            flags["--node-ip"] = node.flags["--node-ip"]
+            flags["--control-plane-endpoint"] = flags["--control-plane-endpoint"] ?? node.ownEndpoint.description
+        } else {
             flags["--control-plane-endpoint"] = endpoint.description
-            return flags
         }
-        flags.merge(shared.controlPlaneFlags) { _, shared in shared }
-        flags.merge(try self.backup.schedule()?.flags ?? [:]) { _, own in own }
-        flags["--has-store"] = "true"
-        var node = try ClusterOptions(flags: flags)
-        if !node.isNodeAddressFixed { node.nodeAddress = node.address(towards: endpoint) ?? node.nodeAddress }
-        flags["--node-ip"] = node.flags["--node-ip"]
-        return flags.merging(["--control-plane-endpoint": node.ownEndpoint.description]) { shared, _ in shared }
+        let options = try ClusterOptions(flags: flags)
+        let asked = configuration.flags.keys.filter { configuration.isAsked($0) && $0 != "--control-plane-endpoint" }
+        let conflicts = RunningCluster.differences(asked: own.flags, running: options.flags, among: Set(asked))
+        guard conflicts.isEmpty else {
+            let text = "in this cluster \(conflicts.joined(separator: "; ")): leave that out, or change it there first"
+            throw configuration.explaining(BootstrapError(.badOption, text))
+        }
+        configuration.adopt(flags, insteadOf: own.flags)
+        return options
     }
 
     private static func joinStore(
@@ -151,6 +173,7 @@ struct JoinCommand: AsyncParsableCommand {
             try StoreDirectory(layout).retire(keys: layout.pki, flags: flags, now: SystemWallClock().now())
         }
         try keys.write(to: layout.pki)
+        guard options.externalStore == nil else { return }
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
         try await withStepTimeout("the store at \(url)") {
             try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
@@ -173,7 +196,7 @@ struct JoinCommand: AsyncParsableCommand {
                     + "rotated while this node was off, add --trust-new-ca. Otherwise run `martlet leave` first"
             )
         }
-        guard self.controlPlane || !layout.hasStore else {
+        guard self.controlPlane || !layout.hasStore && !Files.exists(layout.encryption) else {
             throw BootstrapError(.badOption, "this machine is a control plane: run `martlet leave` first")
         }
         return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
@@ -189,7 +212,7 @@ struct JoinCommand: AsyncParsableCommand {
         }
         do {
             return try await RunningCluster(options: installed, process: process, logger: logger)
-                .becomesReady(arguments: [])
+                .becomesReady(changed: [])
         } catch {
             throw BootstrapError(.notReady, "\(error); \(remedy)")
         }

@@ -28,16 +28,16 @@ struct LeaveCommand: AsyncParsableCommand {
         guard !options.isInKubeadmCluster else {
             throw BootstrapError(.notPermitted, "in kubeadm's clusters no node can delete itself: \(remedy)")
         }
-        let membership = options.isWorker ? nil : try StoreMembership(options, logger: logger)
-        guard membership?.others.isEmpty != true else {
+        let others = options.isWorker ? [] : try await Self.otherControlPlanes(of: options, logger: logger)
+        guard options.isWorker || !others.isEmpty else {
             throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
         }
         let plan = try ResetPlan(options)
         let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
         let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
         do {
-            if let membership {
-                try await Self.leave(membership, options, console: console, logger: logger)
+            if !options.isWorker {
+                try await Self.leave(others, options, console: console, logger: logger)
             } else {
                 try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
             }
@@ -49,20 +49,32 @@ struct LeaveCommand: AsyncParsableCommand {
             .reset(deletingVolumes: deletesVolumes)
     }
 
+    /// The addresses of the other control planes.
+    private static func otherControlPlanes(of options: ClusterOptions, logger: Logger) async throws -> [String] {
+        guard options.externalStore != nil else {
+            return try StoreMembership(options, logger: logger).others.compactMap { HTTPURL(origin: $0.url)?.host }
+        }
+        let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+            try await $0.get(DiscoveryV1.EndpointSlice.self, namespace: "default", name: "kubernetes")
+        }
+        return servers.endpoints.flatMap(\.addresses).filter { $0 != options.nodeAddress }
+    }
+
     private static func leave(
-        _ membership: StoreMembership,
+        _ hosts: [String],
         _ options: ClusterOptions,
         console: Console,
         logger: Logger
     ) async throws {
-        let hosts = membership.others.compactMap { HTTPURL(origin: $0.url)?.endpoint }
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
-        try await console.step("store member") { try await membership.leave() }
+        if options.externalStore == nil {
+            try await console.step("store member") { try await StoreMembership(options, logger: logger).leave() }
+        }
         // Its kubelet would make the Node anew.
         try await ProcessLock.endHolder(path: ClusterLayout(options).pidFile)
         try await console.step("Node") {
             var failure: (any Error)?
-            for case .tcp(let host, _) in hosts {
+            for host in hosts {
                 var configuration = identity.clientConfiguration(.upkeep)
                 configuration.endpoint = .tcp(host: host, port: options.securePort)
                 do {

@@ -17,7 +17,8 @@ package struct MartletCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Cluster",
                 subcommands: [
-                    UpCommand.self, StopCommand.self, ResetCommand.self, KubeconfigCommand.self, ImageCommand.self,
+                    UpCommand.self, StopCommand.self, ResetCommand.self, ConfigCommand.self, KubeconfigCommand.self,
+                    ImageCommand.self,
                 ]
             ),
             CommandGroup(

@@ -7,7 +7,7 @@ internal import Proxy
 struct MultiNodeFlags: ParsableArguments {
     @Option(help: "HOST[:PORT] of a load balancer for the API servers; none is needed.")
     var controlPlaneEndpoint: ControlPlaneEndpoint?
-    @Option(help: "A free IP on the control planes' link, which one that works holds for clients outside the cluster.")
+    @Option(help: "A free IP on the control planes' link. A healthy one holds it, for clients outside the cluster.")
     var controlPlaneVip: String?
     @Option(help: "Further DNS names and IPs for the API server's certificate, separated by commas.")
     var apiserverCertExtraSans = ""
@@ -32,10 +32,7 @@ struct MultiNodeFlags: ParsableArguments {
 
     func apply(to options: inout ClusterOptions) throws {
         options.endpoint = self.controlPlaneEndpoint
-        guard !self.networkEncryption || [.auto, .wireguard].contains(self.networkBackend) else {
-            throw BootstrapError(.badOption, "--network-backend \(self.networkBackend.rawValue) cannot be encrypted")
-        }
-        options.networkBackend = self.networkEncryption ? .wireguard : self.networkBackend
+        options.networkBackend = self.networkBackend
         options.virtualIP = try self.controlPlaneVip.map { text in
             guard let address = IPAddress(text), options.families.contains(address.family), address.isGlobalUnicast,
                 !options.nodeAddresses.contains(address)
@@ -49,6 +46,10 @@ struct MultiNodeFlags: ParsableArguments {
                 throw BootstrapError(.badOption, "--control-plane-vip \(text) lies in --load-balancer-pool")
             }
             return address
+        }
+        if options.role == .controlPlane, options.endpoint == nil {
+            let host = options.virtualIP?.description ?? options.nodeAddress
+            options.endpoint = ControlPlaneEndpoint(host: host, port: options.securePort)
         }
         options.extraServerNames = try self.apiserverCertExtraSans.lowercased().split(separator: ",").map { part in
             let name = String(part)

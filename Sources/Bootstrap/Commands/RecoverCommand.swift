@@ -16,6 +16,9 @@ struct RecoverCommand: AsyncParsableCommand {
 
     func run() async throws {
         let options = try self.node.options()
+        if let external = options.externalStore {
+            throw BootstrapError(.badOption, "the store is \(external.name): recover it with etcd's own tools")
+        }
         let (layout, console) = (ClusterLayout(options), Console())
         let membership = try StoreMembership(options, logger: self.logging.logger())
         let others = membership.others

@@ -19,7 +19,9 @@ struct RestoreCommand: AsyncParsableCommand {
             backup's cluster takes the name of the backup's node, to which those volumes are bound.
 
             The control plane is the store's only member; further ones join it. Address ranges, DNS domain, feature \
-            gates, ingress and load balancer settings, and the API server's flags are those of the backup.
+            gates, ingress and load balancer settings, and the API server's settings are those of the backup. \
+            --control-plane-endpoint and --control-plane-vip replace the backup's load balancer and virtual IP; this \
+            node's IP as the endpoint does away with both.
             """
     )
 
@@ -27,17 +29,14 @@ struct RestoreCommand: AsyncParsableCommand {
     @Option(help: "The file with the key of an encrypted backup.") var keyFile: String?
     @Flag(help: "Also restore the volumes that this machine still has; their present data are moved aside.")
     var volumes = false
-    @Option(help: "HOST[:PORT] in place of the backup's load balancer and virtual IP; this node's IP for neither.")
-    var controlPlaneEndpoint: ControlPlaneEndpoint?
-    @Option(help: "A virtual IP in place of the backup's.") var controlPlaneVip: String?
-    @OptionGroup var cluster: ClusterFlags
-    @OptionGroup var backup: BackupSchedule.Flags
+    @OptionGroup var node: NodeFlags
     @OptionGroup var confirmation: ConfirmationFlag
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
-        let own = try self.cluster.options()
+        var configuration = try ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2)))
+        let own = try Self.ownOptions(&configuration)
         let (console, logger) = (Console(), self.logging.logger())
         let installed = try await self.installedNode(own)
         let snapshot = "\(ClusterLayout(own).store).db"
@@ -45,12 +44,17 @@ struct RestoreCommand: AsyncParsableCommand {
         let archive = try await console.step("archive") {
             try BackupArchive(path: self.path, key: self.keyFile.map(BackupKey.init), unpackingSnapshotTo: snapshot)
         }
-        let plan = try self.plan(archive, own: own, installed: installed)
-        var flags = try self.flags(self.machineFlags(own, installed), archive.flags, installed: installed)
+        let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked("--node-name"), installed: installed)
+        var flags = try Self.flags(configuration, own: own, backup: archive.flags)
         flags["--node-name"] = plan.nodeName
         let options = try ClusterOptions(flags: flags)
-        if options.endpoint != nil { try options.checkIsOnNetwork() }
-        try self.checkGivenFlags(own, against: options)
+        if options.isMultiNode { try options.checkIsOnNetwork() }
+        try Self.checkAskedFlags(configuration, own: own, against: options)
+        configuration.adopt(flags, insteadOf: own.flags)
+        try configuration.assume(options.role)
+        if archive.flags["--etcd-servers"] != nil {
+            console.line("The backup is of an external etcd. The restored cluster has the built-in store instead.")
+        }
         if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
             let reason = archive.volumes.isEmpty ? "; --node-name chooses another" : ", to which its volumes are bound"
             console.line("This machine takes the backup's node name \(plan.nodeName)\(reason).")
@@ -63,13 +67,28 @@ struct RestoreCommand: AsyncParsableCommand {
             archive: archive,
             snapshot: snapshot,
             plan: plan,
-            flags: flags,
+            configuration: configuration,
             installed: installed,
             console: console,
             logger: logger
         ).run(as: options)
         try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(options.upArguments)
         try await Self.report(plan, options, console: console, logger: logger)
+    }
+
+    /// The machine's options before it knows the backup's.
+    private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
+        configuration.forgetLostAddress()
+        // The role that allows all settings; the backup has the real one. A cluster of --nodes is refused later.
+        configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
+        let own = try configuration.options()
+        guard let external = own.externalStore else { return own }
+        throw BootstrapError(
+            .badOption,
+            "Martlet cannot restore \(external.name). The file store.db in the backup is a snapshot for "
+                + "`etcdutl snapshot restore`. Without --etcd-servers, in another --data-dir, the backup goes into "
+                + "the built-in store"
+        )
     }
 
     /// The options of the node on this machine. Without one, the machine is checked and its directories are claimed.
@@ -87,12 +106,14 @@ struct RestoreCommand: AsyncParsableCommand {
         return nil
     }
 
-    private func plan(_ archive: BackupArchive, own: ClusterOptions, installed: ClusterOptions?) throws -> RestorePlan {
+    private func plan(_ archive: BackupArchive, own: ClusterOptions, isNamed: Bool, installed: ClusterOptions?) throws
+        -> RestorePlan
+    {
         let layout = ClusterLayout(own)
         let isMember = installed?.isWorker == true || archive.keys.isOfCluster(in: layout.pki)
         return try RestorePlan(
             formerName: archive.flags["--node-name"] ?? own.nodeName,
-            givenName: self.cluster.nodeName == nil ? nil : own.nodeName,
+            givenName: isNamed ? own.nodeName : nil,
             ownName: isMember ? installed?.nodeName : nil,
             saved: archive.volumes,
             present: VolumeDirectory(root: layout.volumes).items(),
@@ -100,20 +121,17 @@ struct RestoreCommand: AsyncParsableCommand {
         )
     }
 
-    /// The names of the flags on the command line.
-    private var givenFlags: Set<Substring> {
-        Set(CommandLine.arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
-    }
-
-    /// Throws if the backup overrides a flag of the command line.
-    private func checkGivenFlags(_ own: ClusterOptions, against restored: ClusterOptions) throws {
-        let (given, asked) = (self.givenFlags, own.flags)
-        for (name, value) in restored.sharedFlags.sorted(by: { $0.key < $1.key }) where given.contains(name[...]) {
+    /// Throws if the backup overrides what the command line or the configuration file asks for.
+    private static func checkAskedFlags(
+        _ configuration: ClusterConfiguration,
+        own: ClusterOptions,
+        against restored: ClusterOptions
+    ) throws {
+        let asked = own.flags
+        for (name, value) in restored.sharedFlags.sorted(by: { $0.key < $1.key }) where configuration.isAsked(name) {
             guard let wanted = asked[name], wanted != value else { continue }
-            throw BootstrapError(
-                .badOption,
-                "the backup has \(name) \(value), not \(wanted): leave the flag out. Nothing was changed"
-            )
+            let text = "the backup has \(name) \(value), not \(wanted): leave the flag out. Nothing was changed"
+            throw configuration.explaining(BootstrapError(.badOption, text))
         }
     }
 
@@ -187,51 +205,43 @@ struct RestoreCommand: AsyncParsableCommand {
         )
     }
 
-    /// The flags that describe this machine: those of the command line, and for the rest those of its present node.
-    private func machineFlags(_ own: ClusterOptions, _ installed: ClusterOptions?) -> [String: String] {
-        guard let installed else { return own.flags }
-        let (given, present) = (self.givenFlags, installed.flags)
-        var flags = own.flags
-        // Without it, every node could read the TLS keys again.
-        let selector = "--ingress-node-selector"
-        if !given.contains(selector[...]) { flags[selector] = present[selector] }
-        for name in own.flags.keys where !given.contains(name[...]) && !ClusterOptions.clusterWideFlags.contains(name) {
-            flags[name] = present[name] ?? flags[name]
-        }
-        if installed.hasCloudProvider, !given.contains("--cloud-provider") { flags["--cloud-provider"] = "external" }
-        return flags
-    }
-
     /// The flags to save: this machine's, and over them those that all of the backup's control planes had.
-    private func flags(
-        _ own: [String: String],
-        _ saved: [String: String],
-        installed: ClusterOptions?
+    private static func flags(
+        _ configuration: ClusterConfiguration,
+        own: ClusterOptions,
+        backup: [String: String]
     ) throws -> [String: String] {
-        let former = try ClusterOptions(flags: saved)
-        var flags = own.merging(former.controlPlaneFlags) { _, former in former }
-        flags.merge(saved.filter { ClusterOptions.clusterWideFlags.contains($0.key) }) { _, former in former }
-        let schedule = try self.backup.schedule() ?? installed?.backupSchedule ?? former.backupSchedule
-        flags.merge(schedule?.flags ?? [:]) { _, own in own }
-        flags["--has-store"] = "true"
-        // A node keeps an address that was saved for it, as long as the machine has it.
-        let pinned = SavedFlags(dataDirectory: self.cluster.dataDir).flags
-        let isThere = try installed.map { try HostLinks().link(withAddress: $0.nodeAddress) != nil } ?? false
-        let address =
-            self.cluster.nodeIP ?? (isThere && installed?.families == former.families ? pinned["--node-ip"] : nil)
+        let former = try ClusterOptions(flags: backup.filter { !$0.key.hasPrefix("--etcd-") })
+        // Without the selector, every node could read the TLS keys again.
+        var flags = own.flags.filter { flag, _ in
+            !Setting.scope(of: flag).isShared || configuration.isAsked(flag) || flag == "--ingress-node-selector"
+        }
+        let shared = former.controlPlaneFlags.merging(
+            backup.filter { ClusterOptions.clusterWideFlags.contains($0.key) }
+        ) { $1 }
+        // The file may have changed since the backup, in all but what the cluster's objects depend on.
+        for (flag, value) in shared
+        where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
+            flags[flag] = value
+        }
+        if own.backupSchedule == nil { flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own } }
+        (flags["--has-store"], flags["--kubeadm-cluster"]) = ("true", nil)
         // The node's address is of the backup's IP family, which may not be this machine's first.
+        let isKept = configuration.isAsked("--node-ip") || own.families == former.families
+        let address = isKept ? configuration.flags["--node-ip"] : nil
         flags["--node-ip"] = address
         let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
         flags["--node-ip"] = node.flags["--node-ip"]
-        if self.controlPlaneEndpoint != nil || self.controlPlaneVip != nil {
-            flags["--control-plane-vip"] = self.controlPlaneVip
-            flags["--control-plane-endpoint"] =
-                self.controlPlaneEndpoint?.description
-                ?? self.controlPlaneVip.map { "\($0.asURLHost):\(former.securePort)" }
-        } else if former.endpoint == nil {
-            flags["--node-ip"] = address
+        let (endpoint, vip) = ("--control-plane-endpoint", "--control-plane-vip")
+        if configuration.isAsked(endpoint) || configuration.isAsked(vip) {
+            flags[vip] = configuration.isAsked(vip) ? own.flags[vip] : nil
+            flags[endpoint] =
+                configuration.isAsked(endpoint)
+                ? own.flags[endpoint] : flags[vip].map { "\($0.asURLHost):\(node.securePort)" }
+        } else if former.role == .single {
+            (flags["--role"], flags["--node-ip"]) = (NodeRole.single.rawValue, address)
         } else if former.endpoint == former.ownEndpoint {
-            flags["--control-plane-endpoint"] = node.ownEndpoint.description
+            flags[endpoint] = node.ownEndpoint.description
         }
         return flags
     }

@@ -2,25 +2,9 @@ internal import APIServer
 internal import ArgumentParser
 internal import Glibc
 
-/// The flags of kube-apiserver that a whole cluster takes.
-struct ServerFlags: ParsableArguments {
-    @OptionGroup var admission: AdmissionFlags
-    @OptionGroup var audit: AuditFlags
-
-    static var names: Set<String> { Set(((try? Self.parse([]))?.given ?? [:]).keys) }
-
-    private var given: [String: String] { self.admission.given.merging(self.audit.given) { own, _ in own } }
-
-    func apply(to options: inout ClusterOptions) throws {
-        options.admission = try self.admission.options(defaults: .cluster)
-        options.audit = try self.audit.configuration(defaults: .cluster(path: ClusterLayout(options).auditLog))
-        options.serverFlags = self.given
-    }
-}
-
 /// The flag that finds a node which has been started on this machine; all else is known from its last start.
 struct InstalledNode: ParsableArguments {
-    @Option(help: "The node's data directory.") var dataDir = ClusterOptions.defaultDataDirectory
+    @Option(help: "The node's data directory.") var dataDir = ConfigurationFile.dataDirectory
 
     func options() throws -> ClusterOptions { try Self.options(in: self.dataDir) }
 

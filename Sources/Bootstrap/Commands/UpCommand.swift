@@ -10,15 +10,19 @@ struct UpCommand: ParsableCommand {
         abstract: "Run a whole cluster on this machine.",
         discussion: """
             Stays in the foreground until interrupted, or with --detach until the cluster is ready. After `martlet \
-            init` or `martlet join` it starts that node, with the flags saved in --data-dir as node-flags.
+            init` or `martlet join` it starts that node. Settings come from the configuration file and from flags, \
+            and stay as they were set until they are changed: see `martlet config`.
+
+            Examples:
+
+              martlet up --detach                            Start the cluster in the background.
+              martlet up --detach --kubelet-arg max-pods=200 Start it with room for more pods.
+              martlet up --nodes 3                           Start three nodes on this machine.
             """
     )
 
-    @OptionGroup var cluster: ClusterFlags
-    @OptionGroup(visibility: .hidden) var network: MultiNodeFlags
-    @OptionGroup var server: ServerFlags
-    @OptionGroup var backup: BackupSchedule.Flags
-    @OptionGroup var localNodes: LocalCluster.Flags
+    @OptionGroup var node: NodeFlags
+    @OptionGroup(title: "Nodes on this machine") var localNodes: LocalCluster.Flags
     @OptionGroup var logging: LoggingFlags
 
     @Flag(help: "Return once the cluster is ready, and leave it running.")
@@ -42,39 +46,35 @@ struct UpCommand: ParsableCommand {
     @Option(help: .hidden)
     var listenerDescriptor: Int32?
 
-    // Saved by `martlet init` and `martlet join`: see `ClusterOptions`.
-    @Option(help: .hidden) var worker = false
-    @Option(help: .hidden) var hasStore = false
-    @Option(help: .hidden) var kubeadmCluster = false
-
-    func validate() throws {
-        if self.sample, !self.detach, self.localNodes.nodes == nil { throw ValidationError("--sample needs --detach") }
-        if self.sample, self.worker { throw ValidationError("--sample needs the control plane's machine") }
-    }
-
     func run() throws {
         try HostRequirements.check()
-        let saved = SavedFlags(dataDirectory: self.cluster.dataDir).arguments
-        // Of a flag that is given twice, the last counts.
-        try (saved.isEmpty ? self : Self.parse(saved + CommandLine.arguments.dropFirst(2))).start()
-    }
-
-    /// The flags that describe the node as one value, checked.
-    func options() throws -> ClusterOptions {
-        var options = try self.cluster.options(preferring: self.localNodes.networks()?.map(\.family))
-        try self.network.apply(to: &options)
-        try self.server.apply(to: &options)
-        options.backupSchedule = try self.backup.schedule()
-        options.localNodes = try self.localNodes.shape(families: options.families)
-        (options.isWorker, options.hasStore) = (self.worker, self.hasStore)
-        options.isInKubeadmCluster = self.kubeadmCluster
-        if self.worker, !options.isNodeAddressFixed {
-            options.nodeAddress = options.endpoint.flatMap(options.address(towards:)) ?? options.nodeAddress
+        var configuration = try ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2)))
+        try configuration.assume(configuration.savedRole)
+        var options = try configuration.options()
+        options.forcesNewCluster = self.forceNewCluster
+        do {
+            try self.check(options)
+        } catch {
+            throw configuration.explaining(error)
         }
-        return options
+        try self.start(options, configuration)
     }
 
-    private func start() throws {
+    private func check(_ options: ClusterOptions) throws {
+        if self.sample {
+            guard self.detach || options.localNodes != nil else { throw ValidationError("--sample needs --detach") }
+            guard !options.isWorker, options.externalRuntime == nil else {
+                throw ValidationError("--sample needs a control plane with the built-in runtime")
+            }
+        }
+        guard !self.forceNewCluster || !options.isWorker && options.externalStore == nil else {
+            throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
+        }
+        // The other nodes, and the certificates, go by these.
+        if options.isMultiNode { try options.checkUnchanged(["--node-name", "--pod-cidr"]) }
+    }
+
+    private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {
         let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
         let lock = try self.lockDescriptor.map {
             try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
@@ -82,22 +82,21 @@ struct UpCommand: ParsableCommand {
         let listener = try self.listenerDescriptor.map {
             try Descriptor(inherited: $0, flag: "--listener-descriptor").duplicate()
         }
-        var options = try self.options()
-        options.forcesNewCluster = self.forceNewCluster
+        var options = options
         options.inheritsListener = listener != nil
         let (console, logger, hasSample) = (Console(), self.logging.logger(), self.sample)
         if let local = LocalCluster(options) {
-            AsyncMain.run { try await local.start(console: console, withSample: hasSample) }
+            AsyncMain.run { try await local.start(configuration, console: console, withSample: hasSample) }
         }
         let layout = ClusterLayout(options)
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
         let prepare: @Sendable () async throws -> Void = { [options, detach] in
             let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
-            if let running, try await running.becomesReady(arguments: CommandLine.arguments) {
+            if let running, try await running.becomesReady(changed: configuration.changed) {
                 console.line(running.summary)
                 if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
             } else {
-                try await Preflight(options: options).checkAndClaim()
+                try await configuration.claimMachine(Preflight(options: options))
                 guard detach else { return }
                 let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
                 try await BackgroundProcess(layout: layout, console: console).start(arguments)
@@ -109,6 +108,7 @@ struct UpCommand: ParsableCommand {
         if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
         try ForegroundCluster(
             options: options,
+            configuration: configuration,
             console: console,
             logger: logger,
             report: report,

@@ -43,6 +43,12 @@ struct DirectoryMarker: Equatable, Sendable {
         Files.line("\(directory)/\(Self.fileName)").map(DirectoryMarker.init(text:))
     }
 
+    /// The marker of a data directory whose cluster has had objects, in the built-in store or in an external one.
+    static func ofCluster(in directory: String) -> DirectoryMarker? {
+        let hasData = ["store", "pki/\(SharedKeys.encryptionName)"].contains { Files.exists("\(directory)/\($0)") }
+        return hasData ? Self.read(in: directory) : nil
+    }
+
     /// Writes what differs. A cluster that exists starts on a full disk, too: then it is written by a later start.
     func write(in directory: String) throws {
         guard Self.read(in: directory) != self else { return }
@@ -55,11 +61,36 @@ struct DirectoryMarker: Equatable, Sendable {
 }
 
 extension ClusterOptions {
+    /// True once the machine is a control plane that `martlet up` can start.
+    var isControlPlaneSetUp: Bool {
+        let layout = ClusterLayout(self)
+        return self.externalStore == nil ? layout.hasStore : Files.exists(layout.encryption)
+    }
+
+    /// Throws if the cluster on this machine cannot go on with these options.
+    func checkFitsExistingCluster() throws {
+        // Services, certificates and running pods have addresses of the old range.
+        try self.checkUnchanged(["--service-cidr"])
+        guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
+        if self.externalStore != nil, ClusterLayout(self).hasStore {
+            throw BootstrapError(
+                .badOption,
+                "the cluster on this machine has its objects in the built-in store, and would lose them with "
+                    + "--etcd-servers: leave that out, or choose another --data-dir for a new cluster"
+            )
+        }
+        if self.externalStore == nil, let servers = marker.flags["--etcd-servers"] {
+            throw BootstrapError(
+                .badOption,
+                "the cluster on this machine has its objects in an external etcd: keep --etcd-servers \(servers), or "
+                    + "move them into the built-in store with `martlet backup` and, elsewhere, `martlet restore`"
+            )
+        }
+    }
+
     /// Throws if the data directory holds a cluster that was made with another value of one of these flags.
     func checkUnchanged(_ names: [String]) throws {
-        guard Files.exists(ClusterLayout(self).store), let marker = DirectoryMarker.read(in: self.dataDirectory) else {
-            return
-        }
+        guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
         for name in names {
             guard let value = marker.flags[name], value != self.flags[name] else { continue }
             throw BootstrapError(

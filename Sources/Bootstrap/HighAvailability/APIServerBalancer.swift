@@ -113,7 +113,8 @@ final class APIServerBalancer: Sendable {
                     let head = HTTPRequestHead(method: "GET", path: "/livez")
                     let response = try? await client.execute(head, timeout: timeout)
                     _ = try? await response?.body.collect(upTo: 1 << 16)
-                    return response?.status == 200 ? server : nil
+                    // Without anonymous access, a refusal is the only sign of life.
+                    return [200, 401].contains(response?.status) ? server : nil
                 }
             }
             defer { group.cancelAll() }

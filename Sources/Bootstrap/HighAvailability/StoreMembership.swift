@@ -42,14 +42,16 @@ struct StoreMembership: Sendable {
         )
     }
 
-    /// Runs `body` with a client of the members at these URLs; by default of this machine's.
+    /// Runs `body` with a client of the members at these URLs; by default of this machine's, or of its external etcd.
     func withClient<Result>(
         of urls: [String]? = nil,
         _ body: (EtcdStore) async throws -> Result
     ) async throws -> Result {
         let endpoints = (urls ?? []).compactMap { HTTPURL(origin: $0)?.endpoint }
         let own = HTTPEndpoint.tcp(host: "127.0.0.1", port: self.options.storePort)
-        let client = try EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
+        let client =
+            try self.options.externalStore?.client(CertificateFiles(self.logger), logger: self.logger)
+            ?? EtcdStore(endpoints: endpoints.isEmpty ? [own] : endpoints, tls: self.tls, logger: self.logger)
         do {
             let result = try await body(client)
             await client.shutdown()

@@ -22,6 +22,30 @@ enum EncryptionKeys {
         try Self.make(path)
     }
 
+    /// Throws if the change to or from a user's EncryptionConfiguration would leave Secrets that cannot be read.
+    /// - Parameter path: the cluster's own file.
+    static func check(_ path: String, replacedBy userPath: String?, for store: any KeyValueStore) async throws {
+        let (start, end) = (Array("/registry/secrets/".utf8), Array("/registry/secrets0".utf8))
+        guard let secret = try await store.list(start: start, end: end, limit: 1, revision: 0).values.first else {
+            return
+        }
+        // An encrypted value begins with k8s:enc:PROVIDER:VERSION:NAME:.
+        let parts = String(decoding: secret.value.prefix(200), as: UTF8.self).split(separator: ":")
+        guard parts.count > 5, parts.starts(with: ["k8s", "enc"]) else { return }
+        let (name, active) = (parts[4], userPath ?? path)
+        // After `martlet secrets init` the cluster goes on without the keys that it has lost.
+        guard userPath != nil || !name.hasPrefix("key-"), try KeyFile.read(active)?.contains(name) == false else {
+            return
+        }
+        let source = name.hasPrefix("key-") ? path : "the former --encryption-provider-config"
+        throw BootstrapError(
+            .badOption,
+            "Secrets in the store are encrypted with \(name), which \(active) does not have: copy its "
+                + "\(parts[2]) provider from \(source) into that file, after the others. The API server then "
+                + "encrypts all Secrets anew"
+        )
+    }
+
     /// Makes a file with a new key where there is none.
     static func make(_ path: String) throws {
         guard try KeyFile.read(path) == nil else {

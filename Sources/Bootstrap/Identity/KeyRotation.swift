@@ -51,7 +51,7 @@ struct KeyRotation: Sendable {
     private let logger = Logger(label: "martlet")
 
     init(_ options: ClusterOptions) throws {
-        guard options.endpoint != nil else {
+        guard options.isMultiNode else {
             let remedy = "`martlet stop` and `martlet init` make it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
         }

@@ -49,6 +49,12 @@ struct ClusterInfo {
                 return try await KubernetesClient.with(endpoint.client(trust: trust), logger: logger) {
                     try await ClusterInfo($0)
                 }
+            } catch let error as StatusError where error.status.code == 401 {
+                let remedy = "remove apiServer.authentication.anonymous from the control plane's settings meanwhile"
+                throw BootstrapError(
+                    .notPermitted,
+                    "a machine that joins must read cluster-info anonymously: \(remedy)"
+                )
             } catch let error as TransportError {
                 let remedy =
                     error.handshakeProblem == .untrustedCertificate

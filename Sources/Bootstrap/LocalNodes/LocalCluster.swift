@@ -46,6 +46,8 @@ struct LocalCluster: Sendable {
 
     /// The number of nodes, and their networks, the primary IP family's first.
     struct Shape: Hashable, Sendable {
+        static let flagNames = ["--nodes", "--control-planes", "--nodes-cidr"]
+
         var count: Int
         var controlPlanes: Int
         var networks: [CIDR]
@@ -100,10 +102,11 @@ struct LocalCluster: Sendable {
     }
 
     /// Starts the nodes that are off, and sets up those that are new.
-    func start(console: Console, withSample: Bool) async throws {
-        try self.checkFitsWhatIsThere()
+    /// - Parameter configuration: the settings that the options were made from.
+    func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
+        try self.checkFitsWhatIsThere(changed: configuration.changed)
         try await Preflight(options: self.options).checkAndClaim()
-        try SavedFlags(dataDirectory: self.options.dataDirectory).write(self.options.flags)
+        try configuration.save()
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
         try await console.step("network") { try await self.makeNetwork() }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
@@ -113,8 +116,7 @@ struct LocalCluster: Sendable {
             if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
         }
         if !first.isSetUp {
-            var flags = self.options.flags.filter { self.shape.flags[$0.key] == nil }
-            flags.merge(first.options.flags) { _, own in own }
+            var flags = first.options.flags.filter { !ClusterOptions.recordedFlags.contains($0.key) }
             flags["--control-plane-vip"] = self.virtualIP
             _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
         }
@@ -156,7 +158,7 @@ struct LocalCluster: Sendable {
         try await node.martlet(node.options.upArguments + ["--detach"])
     }
 
-    private func checkFitsWhatIsThere() throws {
+    private func checkFitsWhatIsThere(changed flags: Set<String>) throws {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
         guard let before else { return }
         guard var shape = before.localNodes else {
@@ -172,8 +174,8 @@ struct LocalCluster: Sendable {
             throw BootstrapError(.badOption, "the cluster has \(flags), and only workers can be added to it")
         }
         // Nodes that exist start with the flags that they were set up with.
-        let arguments = CommandLine.arguments.filter { $0.prefix { $0 != "=" } != "--nodes" }
-        let changed = RunningCluster.differences(asked: self.options.flags, running: before.flags, arguments: arguments)
+        let asked = flags.subtracting(["--nodes"])
+        let changed = RunningCluster.differences(asked: self.options.flags, running: before.flags, among: asked)
         guard changed.isEmpty else {
             let remedy = "`martlet reset` deletes it for good, to make another"
             throw BootstrapError(.badOption, "in this cluster \(changed.joined(separator: "; ")): \(remedy)")
@@ -189,13 +191,14 @@ struct LocalCluster: Sendable {
             : ["token", "create", "--print-join-command", "--ttl", "1h", "--kubeconfig", first.options.kubeconfigPath]
         let line = try await first.martlet(asked).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
         try await Self.each(nodes) { node in
-            var options = node.options
-            // Those of the API server come from the cluster.
-            options.serverFlags = [:]
-            if !node.isControlPlane { options.backupSchedule = nil }
+            // The others come from the cluster.
+            let scopes: [Setting.Scope] = node.isControlPlane ? [.node, .controlPlane] : [.node]
+            let flags = node.options.flags.filter {
+                scopes.contains(Setting.scope(of: $0.key)) && !ClusterOptions.recordedFlags.contains($0.key)
+            }
             let command = node.isControlPlane ? line : Array(line.prefix { $0 != "--control-plane" })
             _ = try await console.step(node.name) {
-                try await node.martlet(command + SavedFlags.arguments(options.flags))
+                try await node.martlet(command + SavedFlags.arguments(flags))
             }
         }
     }

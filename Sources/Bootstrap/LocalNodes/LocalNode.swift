@@ -22,8 +22,8 @@ struct LocalNode: Sendable {
     /// True once `init` or `join` has come far enough for `martlet up` to start it.
     var isSetUp: Bool {
         let layout = ClusterLayout(self.options)
-        return !SavedFlags(dataDirectory: self.options.dataDirectory).arguments.isEmpty
-            && (layout.hasStore || Files.exists(layout.kubeletKubeconfig))
+        return !SavedFlags(dataDirectory: self.options.dataDirectory).flags.isEmpty
+            && (self.options.isControlPlaneSetUp || Files.exists(layout.kubeletKubeconfig))
     }
 
     /// The PID of `unshare`; nil while the machine is off.

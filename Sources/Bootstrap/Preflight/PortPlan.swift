@@ -20,11 +20,11 @@ struct PortPlan {
         if !options.inheritsListener {
             ports.append(Port(flag: "--secure-port", host: options.anyAddress, port: options.securePort))
         }
-        if !options.isWorker {
-            let host = options.endpoint == nil ? "127.0.0.1" : options.anyAddress
+        if !options.isWorker, options.externalStore == nil {
+            let host = options.role == .single ? "127.0.0.1" : options.anyAddress
             ports.append(Port(flag: "--store-port", host: host, port: options.storePort))
         }
-        if !options.isWorker, options.endpoint != nil {
+        if options.role == .controlPlane, options.externalStore == nil {
             ports.append(Port(flag: "--store-peer-port", host: options.anyAddress, port: options.storePeerPort))
         }
         ports += [

@@ -44,7 +44,7 @@ struct Preflight {
             // kubeadm's names may go on, as in Port-6443.
             let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
             guard !ignored.contains("all"), !ignored.contains(check.rawValue.lowercased()[...]) else { continue }
-            let name = self.options.endpoint == nil ? "" : "[\(check.rawValue)] "
+            let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
             for problem in try await self.problems(check) + self.found[check, default: []] {
                 lines += "\n  - \(name)\(problem)"
             }
@@ -52,11 +52,10 @@ struct Preflight {
         guard lines.isEmpty else {
             throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
         }
+        try self.options.checkComponents()
         guard !self.options.isWorker else { return }
         try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
-        _ = try SchedulerSettings(self.options)
-        // Services, certificates and running pods have addresses of the old range.
-        if !self.replacesCluster { try self.options.checkUnchanged(["--service-cidr"]) }
+        if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
     }
 
     /// The checks of a machine that is about to become a node of several; a later start does without them.
@@ -84,6 +83,7 @@ struct Preflight {
         let layout = ClusterLayout(self.options)
         switch check {
         case .programs:
+            if let runtime = self.options.externalRuntime { return [runtime.problem].compactMap(\.self) }
             let cgroups = CgroupLayout(try LinuxSystemCalls().mountTable())
             return self.options.runtimeConfiguration.missingPrograms(cgroups)
         case .hostname:
@@ -100,7 +100,8 @@ struct Preflight {
         // Local nodes have ports of their own.
         case .ports: return self.options.localNodes == nil ? try await self.portProblems() : []
         case .diskSpace:
-            return self.options.isWorker ? [] : [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
+            guard !self.options.isWorker, self.options.externalStore == nil else { return [] }
+            return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
         case .leftovers, .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
     }

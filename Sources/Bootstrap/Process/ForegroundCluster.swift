@@ -7,6 +7,8 @@ internal import Transport
 /// Runs a node until it is told to end: this process supervises, and forks one process for each `ProcessRole`.
 struct ForegroundCluster {
     let options: ClusterOptions
+    /// The settings that `options` were made from. They are saved once they have led to a ready node.
+    let configuration: ClusterConfiguration
     let console: Console
     let logger: Logger
     /// The file descriptor for reporting readiness, if anybody waits for it.
@@ -25,8 +27,9 @@ struct ForegroundCluster {
     private func supervise() throws {
         OOMProtection.apply(score: ProcessRole.api.oomScore)
         SystemCgroup.join(self.options.systemCgroupName)
-        let role = self.options.isWorker ? "worker" : self.options.endpoint == nil ? "cluster" : "control plane"
+        let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
+        for remark in self.configuration.remarks { self.console.line("Note: \(remark)") }
         self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
         let board = try ProcessBoard()
         // Made before the forks, so that the ticks of all processes fall on the same moments.
@@ -47,6 +50,11 @@ struct ForegroundCluster {
     }
 
     private func announceReadiness() {
+        do {
+            try self.configuration.save()
+        } catch {
+            self.console.line("Warning: the settings could not be saved for the next start: \(error)")
+        }
         let ready = "Ready after \(self.console.elapsed): "
         if self.options.isWorker {
             self.console.line(ready + "`kubectl get nodes` on the control plane shows this node")
@@ -56,6 +64,9 @@ struct ForegroundCluster {
         }
         if self.options.hasExternalNetwork {
             self.console.line("The Node is NotReady until a CNI provider has configured /etc/cni/net.d.")
+        } else if self.options.externalRuntime != nil {
+            let directory = ClusterLayout(self.options).networkConfiguration
+            self.console.line("The Node is NotReady unless the runtime reads its CNI configuration from \(directory).")
         }
         if let report = self.report { ReadyReport.send(to: report) }
     }

@@ -36,11 +36,11 @@ struct RunningCluster {
     }
 
     /// Waits until the cluster is ready. Throws what is not as it was asked for, with what to do.
-    /// - Parameter arguments: the command line: flags that are not in it may be as they are.
+    /// - Parameter changed: the flags that the command line or a change in the configuration file asks for.
     /// - Returns: false when its process has ended meanwhile.
-    func becomesReady(arguments: [String]) async throws -> Bool {
+    func becomesReady(changed: Set<String>) async throws -> Bool {
         let running = DirectoryMarker.read(in: self.options.stateDirectory)?.flags ?? [:]
-        let differences = Self.differences(asked: self.options.flags, running: running, arguments: arguments)
+        let differences = Self.differences(asked: self.options.flags, running: running, among: changed)
         guard differences.isEmpty else {
             // No restart would help with this one.
             if differences.contains(where: { $0.hasPrefix("--service-cidr") }) {
@@ -67,13 +67,12 @@ struct RunningCluster {
         return true
     }
 
-    /// One line for each flag of the command line that a running cluster has another value of.
-    static func differences(asked: [String: String], running: [String: String], arguments: [String]) -> [String] {
-        let given = Set(arguments.map { $0.prefix { $0 != "=" } }.map { ClusterFlags.aliases[$0] ?? $0 })
+    /// One line for each of the `given` flags that a running cluster has another value of.
+    static func differences(asked: [String: String], running: [String: String], among given: Set<String>) -> [String] {
         // Some flags are there only when they differ from their defaults.
         return Set(asked.keys).union(running.keys).sorted().compactMap { name in
             let (own, wanted) = (running[name] ?? "", asked[name] ?? "")
-            guard given.contains(name[...]), !running.isEmpty, own != wanted else { return nil }
+            guard given.contains(name), !running.isEmpty, own != wanted else { return nil }
             return "\(name) is \(own.isEmpty ? "not set" : own), not \(wanted.isEmpty ? "the default" : wanted)"
         }
     }
@@ -90,7 +89,7 @@ struct RunningCluster {
             let node = await Self.result { try await client.get(CoreV1.Node.self, name: self.options.nodeName) }
             await client.shutdown()
             let ready = try node.get().readyCondition
-            if ready?.status == "True" { return nil }
+            if ready?.status == "True" || ready != nil && self.options.hasExternalNetwork { return nil }
             return Problem(text: "its node is not ready: \(ready?.message ?? "nothing is known of it")")
         } catch {
             return Problem(text: "\(error)")

@@ -33,7 +33,7 @@ struct ClusterTeardown {
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("pods") {
-            try await RuntimeShutdown.run(self.options.runtimeConfiguration, logger: self.logger)
+            try await self.options.stopPods(logger: self.logger)
         }
         try await self.restoreHost(layout)
         withExtendedLifetime(lock) {}
@@ -45,10 +45,13 @@ struct ClusterTeardown {
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
+            try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
             try await RuntimeReset.run(self.options.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
         try await self.restoreHost(layout)
-        let left = try await self.console.step("files") { try self.removeFiles(deletingVolumes: deletingVolumes) }
+        let etcd = self.installed?.externalStore.map { ["The cluster's objects stay in \($0.name)."] } ?? []
+        let left =
+            try await self.console.step("files") { try self.removeFiles(deletingVolumes: deletingVolumes) } + etcd
         for line in left { self.console.line(line) }
         if left.isEmpty { self.console.line("Nothing of the cluster is left.") }
         withExtendedLifetime(lock) {}

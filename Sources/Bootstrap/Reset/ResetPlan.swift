@@ -45,7 +45,9 @@ struct ResetPlan: Sendable {
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
-        let isControlPlane = self.parts.contains { $0.marker.flags["--worker"] == nil && !$0.marker.hasOnlyVolumes }
+        let isControlPlane = self.parts.contains {
+            NodeRole(flags: $0.marker.flags) != .worker && !$0.marker.hasOnlyVolumes
+        }
         let file = isControlPlane ? AdministratorFile(path: path) : nil
         let share = file?.share(ofAuthority: "\(layout.pki)/ca.crt")
         self.kubeconfig = share == .all ? path : nil

@@ -48,20 +48,21 @@ struct PreflightTests {
         #expect(PortPlan(options).problems { _, _, _ in nil } == ["--secure-port and --kubelet-port are both 6443"])
     }
 
-    @Test func onlyFlagsOfTheCommandLineDiffer() {
+    @Test func onlyFlagsOfTheCommandLineDiffer() throws {
         let running = [
             "--secure-port": "6443", "--node-ip": "192.0.2.1", "--feature-gates": "", "--dns-port": "10053",
         ]
         let asked = [
             "--secure-port": "7443", "--node-ip": "192.0.2.7", "--feature-gates": "A=true", "--dns-port": "1",
         ]
-        func differences(_ arguments: String...) -> [String] {
-            RunningCluster.differences(asked: asked, running: running, arguments: arguments)
+        func differences(_ arguments: String...) throws -> [String] {
+            let given = Set(try CommandLineSettings(arguments).flags.keys)
+            return RunningCluster.differences(asked: asked, running: running, among: given)
         }
-        #expect(differences("martlet", "up", "--detach").isEmpty)
-        #expect(differences("up", "--secure-port", "7443") == ["--secure-port is 6443, not 7443"])
+        #expect(try differences("martlet", "up", "--detach").isEmpty)
+        #expect(try differences("up", "--secure-port", "7443") == ["--secure-port is 6443, not 7443"])
         #expect(
-            differences("up", "--feature-gates=A=true", "--dns-port", "1")
+            try differences("up", "--feature-gates=A=true", "--dns-port", "1")
                 == ["--dns-port is 10053, not 1", "--feature-gates is not set, not A=true"]
         )
     }
@@ -80,41 +81,9 @@ struct PreflightTests {
 
     @Test func aFlagThatIsLeftOutAtItsDefaultIsComparedToo() {
         let (plain, more) = (["--dns-port": "1"], ["--dns-port": "1", "--local-volumes": "false"])
-        let arguments = ["up", "--local-volumes"]
         let lines = [(plain, more), (more, plain)].flatMap {
-            RunningCluster.differences(asked: $0, running: $1, arguments: arguments)
+            RunningCluster.differences(asked: $0, running: $1, among: ["--local-volumes"])
         }
         #expect(lines == ["--local-volumes is false, not the default", "--local-volumes is not set, not false"])
-    }
-
-    /// A new flag must not be passed over where a cluster runs already.
-    @Test func everyFlagOfAClusterIsCompared() throws {
-        let help = UpCommand.helpMessage(includeHidden: true)
-        let flags = Set(help.matches(of: /--[a-z][a-z-]+/).map { String($0.output) })
-        let others: Set = [
-            // A flag with one value, and what is the start's or the process's own.
-            "--audit-log-format", "--network-encryption", "--detach", "--sample", "--force-new-cluster",
-            "--ready-descriptor", "--lock-descriptor",
-            "--listener-descriptor", "--verbose", "--version", "--help",
-        ]
-        var options = try Self.options()
-        options.serverFlags = try AdmissionFlags.parse([]).given.merging(AuditFlags.parse([]).given) { own, _ in own }
-        options.endpoint = ControlPlaneEndpoint(host: "192.0.2.1", port: 6443)
-        (options.isWorker, options.hasStore, options.isInKubeadmCluster) = (true, true, true)
-        (options.hasIngress, options.ingressHTTPPort, options.ingressHTTPSPort) = (false, 8080, 8443)
-        options.ingressNodes = try LabelSelector("node-role.kubernetes.io/ingress")
-        options.backupSchedule = BackupSchedule(
-            directory: "/backups",
-            intervalSeconds: 1,
-            retention: 1,
-            includesVolumes: true,
-            keyFile: "/backup.key",
-            command: "true"
-        )
-        options.localNodes = LocalCluster.Shape(count: 1, controlPlanes: 1, networks: options.podRanges)
-        options.hasAdminNetworkPolicy = true
-        (options.hasLoadBalancers, options.loadBalancerPool) = (false, AddressPool(["192.0.2.240"]))
-        (options.hasLocalVolumes, options.installsSnapshotDefinitions, options.hasCloudProvider) = (false, true, true)
-        #expect(flags.subtracting(others).filter { ClusterFlags.aliases[$0[...]] == nil } == Set(options.flags.keys))
     }
 }

@@ -18,7 +18,7 @@ struct NodeRightsTests {
     func joinNamesTheFlagOfWhatIsReserved(name: String, address: String, flag: String?) throws {
         let (pods, services) = (try #require(CIDR("10.244.0.0/16")), try #require(CIDR("10.96.0.0/12")))
         var options = ClusterOptions(nodeName: name, nodeAddress: address, podRange: pods, serviceRange: services)
-        options.isWorker = true
+        options.role = .worker
         let flags = [
             "--control-plane-endpoint": "api.example.org:6443", "--control-plane-vip": "192.0.2.100",
             "--load-balancer-pool": "192.0.2.200-192.0.2.210",

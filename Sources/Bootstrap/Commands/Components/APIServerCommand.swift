@@ -14,10 +14,7 @@ struct APIServerCommand: AsyncParsableCommand {
     )
 
     @Option(help: "Data directory of the embedded store, used without --etcd-servers.") var dataDir: String?
-    @Option(help: "The URLs of an etcd cluster, separated by commas.") var etcdServers: String?
-    @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
-    @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
-    @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
+    @OptionGroup var etcd: ExternalStore.Flags
     @Option(help: "Listen address; by default all of the IP families of services.") var bindAddress: String?
     @Option(help: "HTTPS listen port.") var securePort = 6443
     @Option(help: "Serving certificate (PEM).") var tlsCertFile: String?
@@ -71,7 +68,7 @@ struct APIServerCommand: AsyncParsableCommand {
     }
 
     func validate() throws {
-        if (self.dataDir == nil) == (self.etcdServers == nil) {
+        if (self.dataDir == nil) == ((self.etcd.etcdServers ?? "").allSatisfy { $0 == "," }) {
             throw ValidationError("one of --data-dir and --etcd-servers is needed")
         }
     }
@@ -82,51 +79,16 @@ struct APIServerCommand: AsyncParsableCommand {
         logger: Logger,
         _ body: @escaping @Sendable (any KeyValueStore) async throws -> Void
     ) async throws {
-        if let directory = self.dataDir {
-            let member = try await StoreMember.open(dataDirectory: directory, logger: logger)
-            try await Self.run(
-                {
-                    try await withThrowingTaskGroup(of: Void.self) { group in
-                        group.addPart("store") { try await member.waitForEnd() }
-                        group.addPart("API server") { try await body(member) }
-                        try await group.next()
-                    }
-                },
-                then: { await member.shutdown() }
-            )
-        } else {
-            let etcd = try self.etcdStore(files, logger)
-            let keys = APIServer.keys
-            let store = CachedStore(etcd, start: keys.start, end: keys.end, logger: logger)
-            try await Self.run({ try await store.run { try await body(store) } }, then: { await etcd.shutdown() })
+        if let etcd = try self.etcd.store() { return try await etcd.run(files, logger: logger, body) }
+        let member = try await StoreMember.open(dataDirectory: self.dataDir ?? "", logger: logger)
+        let result = await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("store") { try await member.waitForEnd() }
+            group.addPart("API server") { try await body(member) }
+            defer { group.cancelAll() }
+            return await group.nextResult()
         }
-    }
-
-    private static func run(_ body: () async throws -> Void, then end: () async -> Void) async throws {
-        do {
-            try await body()
-        } catch {
-            await end()
-            throw error
-        }
-        await end()
-    }
-
-    private func etcdStore(_ files: CertificateFiles, _ logger: Logger) throws -> EtcdStore {
-        let urls = try (self.etcdServers ?? "").split(separator: ",").map { try HTTPURL(flag: String($0)) }
-        var tls: TLSClientConfiguration?
-        if urls.contains(where: \.isSecure) {
-            tls = TLSClientConfiguration(
-                trust: .authorities(pem: try RequiredFile.read(self.etcdCafile, flag: "--etcd-cafile"))
-            )
-            if self.etcdCertfile != nil || self.etcdKeyfile != nil {
-                tls?.certificate = try files.certificate(
-                    (self.etcdCertfile, "--etcd-certfile"),
-                    key: (self.etcdKeyfile, "--etcd-keyfile")
-                )
-            }
-        }
-        return try EtcdStore(endpoints: urls.map(\.endpoint), tls: tls, logger: logger)
+        await member.shutdown()
+        try result?.get()
     }
 }
 
@@ -191,9 +153,13 @@ struct APIServerTokenFlags: ParsableArguments {
     @Option(help: "Advertised JWKS URI for verifying service account tokens; by default at the issuer.")
     var serviceAccountJwksUri: String?
 
-    func apply(to configuration: inout APIServer.Configuration) async throws {
+    func applyIssuers(to configuration: inout APIServer.Configuration) {
         configuration.serviceAccountIssuers = self.serviceAccountIssuer
         configuration.serviceAccountKeysURL = self.serviceAccountJwksUri
+    }
+
+    func apply(to configuration: inout APIServer.Configuration) async throws {
+        self.applyIssuers(to: &configuration)
         guard let path = self.serviceAccountSigningKeyFile else { return }
         let pem = try RequiredFile.read(path, flag: "--service-account-signing-key-file")
         let others = try self.serviceAccountKeyFile.map {

@@ -95,7 +95,12 @@ struct AccessFlags: ParsableArguments {
     }
 
     private func openIDIssuers() throws -> [OpenIDIssuer] {
-        guard let url = self.oidcIssuerUrl else { return [] }
+        guard let url = self.oidcIssuerUrl else {
+            guard (self.oidcClientId ?? self.oidcCaFile ?? self.oidcGroupsClaim ?? self.oidcUsernamePrefix) == nil,
+                self.oidcRequiredClaim.isEmpty
+            else { throw BootstrapError(.badOption, "--oidc-issuer-url is missing") }
+            return []
+        }
         guard url.hasPrefix("https://") else {
             throw BootstrapError(.badOption, "--oidc-issuer-url: \"\(url)\" must begin with https://")
         }

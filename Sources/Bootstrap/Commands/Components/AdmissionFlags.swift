@@ -9,15 +9,6 @@ struct AdmissionFlags: ParsableArguments {
     @Option(help: "The configuration of PodSecurity and EventRateLimit, a file of kind AdmissionConfiguration.")
     var admissionControlConfigFile: String?
 
-    /// The flags as they were given, by name.
-    var given: [String: String] {
-        [
-            "--enable-admission-plugins": self.enableAdmissionPlugins.joined(separator: ","),
-            "--disable-admission-plugins": self.disableAdmissionPlugins.joined(separator: ","),
-            "--admission-control-config-file": self.admissionControlConfigFile ?? "",
-        ]
-    }
-
     /// - Parameter defaults: what holds where no flag says otherwise.
     func options(defaults: AdmissionOptions = AdmissionOptions()) throws -> AdmissionOptions {
         let enabled = Self.names(self.enableAdmissionPlugins)

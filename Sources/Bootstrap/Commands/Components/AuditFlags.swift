@@ -5,6 +5,8 @@ internal import ArgumentParser
 struct AuditFlags: ParsableArguments {
     /// A hundred years: older than any file, and far from where times overflow.
     private static let ageDaysMax = 36_500
+    /// A path that means the same as an empty one, and that can be saved.
+    static let noLog = "/dev/null"
 
     @Option(help: "The audit policy, a file of kind Policy of audit.k8s.io/v1: which requests are logged.")
     var auditPolicyFile: String?
@@ -13,17 +15,6 @@ struct AuditFlags: ParsableArguments {
     @Option(help: "Number of rotated audit logs to keep; 0 for all.") var auditLogMaxbackup: Int?
     @Option(help: "Days to keep rotated audit logs; 0 for no limit.") var auditLogMaxage: Int?
     @Option(help: "The format of the audit log: json.") var auditLogFormat = "json"
-
-    /// The flags as they were given, by name.
-    var given: [String: String] {
-        [
-            "--audit-policy-file": self.auditPolicyFile ?? "",
-            "--audit-log-path": self.auditLogPath ?? "",
-            "--audit-log-maxsize": self.auditLogMaxsize.map(String.init) ?? "",
-            "--audit-log-maxbackup": self.auditLogMaxbackup.map(String.init) ?? "",
-            "--audit-log-maxage": self.auditLogMaxage.map(String.init) ?? "",
-        ]
-    }
 
     /// - Parameter defaults: what holds where no flag says otherwise; nil: no request is logged.
     func configuration(
@@ -39,7 +30,7 @@ struct AuditFlags: ParsableArguments {
         for (flag, number) in numbers where (number ?? 0) < 0 {
             throw BootstrapError(.badOption, "\(flag) \(number ?? 0) can't be a negative number")
         }
-        guard let path = self.auditLogPath ?? defaults?.path, !path.isEmpty else { return nil }
+        guard let path = self.auditLogPath ?? defaults?.path, !path.isEmpty, path != Self.noLog else { return nil }
         let file = try self.auditPolicyFile.map { try RequiredFile.read($0, flag: "--audit-policy-file") }
         guard let policy = file ?? defaults?.policy else { return nil }
         var audit = defaults ?? APIServer.AuditConfiguration(policy: policy, path: path)

@@ -54,7 +54,7 @@ struct KubeletConfigurationFile {
     }
 
     /// True for a zero value, which counts as unset: tools write many fields with those.
-    private static func isEmpty(_ value: JSONValue) -> Bool {
+    static func isEmpty(_ value: JSONValue) -> Bool {
         switch value {
         case .null, .integer(0), .bool(false), .string(""), .string("0s"), .string("0"): true
         case .array(let values): values.isEmpty

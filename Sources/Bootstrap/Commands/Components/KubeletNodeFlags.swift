@@ -19,7 +19,11 @@ struct KubeletNodeFlags: ParsableArguments {
         guard (0...65_535).contains(self.healthzPort) else { throw ValidationError("--healthz-port must be a port") }
         configuration.registersNode = self.registerNode
         configuration.nodeLabels = try Self.labels(self.nodeLabels)
-        configuration.nodeTaints = try Self.taints(self.registerWithTaints)
+        let forbidden = configuration.nodeLabels.keys.filter { !KubeletLabels.isAllowed($0) }.sorted()
+        guard forbidden.isEmpty else {
+            throw ValidationError("--node-labels: a node may not give itself \(forbidden.joined(separator: ", "))")
+        }
+        configuration.nodeTaints = try Self.taints(self.registerWithTaints, flag: "--register-with-taints")
         configuration.providerID = self.providerId
         configuration.hasCloudProvider = try self.cloud.isExternal()
         configuration.maxPods = self.maxPods
@@ -27,7 +31,7 @@ struct KubeletNodeFlags: ParsableArguments {
         configuration.healthzAddress = self.healthzBindAddress
     }
 
-    private static func labels(_ text: String) throws -> [String: String] {
+    static func labels(_ text: String) throws -> [String: String] {
         var labels: [String: String] = [:]
         for item in text.split(separator: ",") {
             let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
@@ -38,28 +42,24 @@ struct KubeletNodeFlags: ParsableArguments {
             }
             labels[parts[0]] = parts[1]
         }
-        let forbidden = labels.keys.filter { !KubeletLabels.isAllowed($0) }.sorted()
-        guard forbidden.isEmpty else {
-            throw ValidationError("--node-labels: a node may not give itself \(forbidden.joined(separator: ", "))")
-        }
         return labels
     }
 
     private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
 
-    private static func taints(_ text: String) throws -> [CoreV1.Taint] {
+    static func taints(_ text: String, flag: String) throws -> [CoreV1.Taint] {
         try text.split(separator: ",").map { item in
             let halves = item.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
             guard halves.count == 2, Self.effects.contains(halves[1]) else {
                 throw ValidationError(
-                    "--register-with-taints \"\(item)\" must end in one of :\(Self.effects.joined(separator: ", :"))"
+                    "\(flag) \"\(item)\" must end in one of :\(Self.effects.joined(separator: ", :"))"
                 )
             }
             let pair = halves[0].split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
             let value = pair.count == 2 ? pair[1] : ""
             let problems = NameRules.qualifiedName(pair[0]) + NameRules.labelValue(value)
             guard problems.isEmpty else {
-                throw ValidationError("--register-with-taints \"\(item)\": \(problems.joined(separator: "; "))")
+                throw ValidationError("\(flag) \"\(item)\": \(problems.joined(separator: "; "))")
             }
             return CoreV1.Taint {
                 $0.key = pair[0]

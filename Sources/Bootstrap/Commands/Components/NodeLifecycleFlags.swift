@@ -18,6 +18,11 @@ struct NodeLifecycleFlags: ParsableArguments {
     var terminatedPodGcThreshold = 12_500
 
     func apply(to configuration: inout ControllerManager.Configuration) throws {
+        configuration.nodeLifecycle = try self.options()
+        configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
+    }
+
+    func options() throws -> NodeLifecycleOptions {
         var options = NodeLifecycleOptions()
         options.monitorPeriod = try Self.duration(self.nodeMonitorPeriod, flag: "--node-monitor-period")
         options.monitorGracePeriod = try Self.duration(
@@ -39,8 +44,7 @@ struct NodeLifecycleFlags: ParsableArguments {
         options.secondaryEvictionRate = self.secondaryNodeEvictionRate
         options.unhealthyZoneThreshold = self.unhealthyZoneThreshold
         options.largeClusterSizeThreshold = self.largeClusterSizeThreshold
-        configuration.nodeLifecycle = options
-        configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
+        return options
     }
 
     static func duration(_ text: String, flag: String) throws -> Duration {

@@ -1,0 +1,70 @@
+internal import Linux
+internal import Logging
+internal import RPC
+internal import Runtime
+internal import Transport
+internal import Wire
+
+/// A container runtime such as containerd, which the kubelet uses in place of the built-in one.
+struct ExternalRuntime: Hashable, Sendable {
+    /// The annotation in which kubelets note a pod's `terminationGracePeriodSeconds`.
+    private static let gracePeriodKey = "io.kubernetes.pod.terminationGracePeriod"
+
+    /// The path of its CRI socket.
+    let socket: String
+
+    /// The reason why the kubelet could not use it; nil if there is none.
+    var problem: String? {
+        guard !Files.exists(self.socket) else { return nil }
+        return "there is no socket \(self.socket): start that runtime, or correct --container-runtime-endpoint"
+    }
+
+    /// Stops all of its pods, as `kubeadm reset` does. A runtime that does not run is left alone, with a warning.
+    /// - Parameter removes: true to kill and remove them; false to give each container its grace period.
+    func stopPods(removes: Bool, logger: Logger) async throws {
+        guard self.problem == nil else {
+            return logger.warning("the container runtime is not running", metadata: ["socket": "\(self.socket)"])
+        }
+        let http = try HTTPClient(endpoint: .unix(path: self.socket), logger: logger)
+        let client = GRPCClient(http: http)
+        var failure: (any Error)?
+        do {
+            if !removes { try await Self.stopContainers(client) }
+            for pod in try await client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest()).items {
+                let stop = CRI.StopPodSandboxRequest { $0.podSandboxId = pod.id }
+                _ = try await client.call(CRI.RuntimeService.stopPodSandbox, stop)
+                guard removes else { continue }
+                let remove = CRI.RemovePodSandboxRequest { $0.podSandboxId = pod.id }
+                _ = try await client.call(CRI.RuntimeService.removePodSandbox, remove)
+            }
+        } catch {
+            failure = error
+        }
+        await http.shutdown()
+        if let failure {
+            throw BootstrapError(.process, "the runtime at \(self.socket) did not stop its pods: \(failure)")
+        }
+    }
+
+    private static func stopContainers(_ client: GRPCClient) async throws {
+        let containers = try await client.call(CRI.RuntimeService.listContainers, CRI.ListContainersRequest())
+            .containers
+        try await withThrowingDiscardingTaskGroup { group in
+            for container in containers {
+                let request = CRI.StopContainerRequest {
+                    $0.containerId = container.id
+                    $0.timeout = container.annotations[Self.gracePeriodKey].flatMap { Int64($0) } ?? 30
+                }
+                group.addTask { _ = try await client.call(CRI.RuntimeService.stopContainer, request) }
+            }
+        }
+    }
+}
+
+extension ClusterOptions {
+    /// Stops the pods of a node that does not run, each with its grace period, in whichever runtime they are.
+    func stopPods(logger: Logger) async throws {
+        try await self.externalRuntime?.stopPods(removes: false, logger: logger)
+        try await RuntimeShutdown.run(self.runtimeConfiguration, logger: logger)
+    }
+}

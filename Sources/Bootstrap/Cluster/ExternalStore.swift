@@ -1,0 +1,124 @@
+internal import APIServer
+internal import ArgumentParser
+internal import Core
+internal import Logging
+internal import Store
+internal import Transport
+
+/// An etcd cluster that holds the objects in place of the built-in store.
+struct ExternalStore: Hashable, Sendable {
+    /// The flags of kube-apiserver that name one.
+    struct Flags: ParsableArguments {
+        @Option(help: "URLs of an etcd cluster to use instead of the built-in store, separated by commas.")
+        var etcdServers: String?
+        @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
+        @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
+        @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
+
+        func store() throws -> ExternalStore? {
+            let texts = (self.etcdServers ?? "").split(separator: ",").map(String.init)
+            let urls = try texts.map { text in
+                if let url = HTTPURL(origin: text) { return url }
+                throw BootstrapError(.badOption, "--etcd-servers: \(text) is not a URL of scheme, host and port")
+            }
+            guard Set(urls.map(\.isSecure)).count < 2 else {
+                throw BootstrapError(.badOption, "--etcd-servers must be all http or all https")
+            }
+            let isSecure = urls.first?.isSecure == true
+            guard isSecure || (self.etcdCafile ?? self.etcdCertfile ?? self.etcdKeyfile) == nil else {
+                let flags = "--etcd-cafile, --etcd-certfile and --etcd-keyfile"
+                throw BootstrapError(.badOption, "\(flags) need --etcd-servers with https")
+            }
+            guard !urls.isEmpty else { return nil }
+            return ExternalStore(
+                urls: texts,
+                isSecure: isSecure,
+                authorityPath: self.etcdCafile,
+                certificatePath: self.etcdCertfile,
+                keyPath: self.etcdKeyfile
+            )
+        }
+    }
+
+    /// The key under which a cluster says that the etcd is its own.
+    private static let ownerKey = Array("/martlet/cluster-id".utf8)
+
+    let urls: [String]
+    let isSecure: Bool
+    let authorityPath: String?
+    let certificatePath: String?
+    let keyPath: String?
+
+    /// The store's name in messages.
+    var name: String { "the etcd at \(self.urls.joined(separator: ", "))" }
+
+    /// A client, whose certificate `files` follows. The caller shuts it down.
+    func client(_ files: CertificateFiles, logger: Logger) throws -> EtcdStore {
+        let endpoints = self.urls.compactMap { HTTPURL(origin: $0)?.endpoint }
+        return try EtcdStore(endpoints: endpoints, tls: self.tls(files), logger: logger)
+    }
+
+    /// Throws if a file that the flags name is missing.
+    func checkFiles() throws { _ = try self.tls(CertificateFiles(Logger(label: "martlet"))) }
+
+    private func tls(_ files: CertificateFiles) throws -> TLSClientConfiguration? {
+        guard self.isSecure else { return nil }
+        let authority = try RequiredFile.read(self.authorityPath, flag: "--etcd-cafile")
+        var tls = TLSClientConfiguration(trust: .authorities(pem: authority))
+        guard self.certificatePath != nil || self.keyPath != nil else { return tls }
+        tls.certificate = try files.certificate(
+            (self.certificatePath, "--etcd-certfile"),
+            key: (self.keyPath, "--etcd-keyfile")
+        )
+        return tls
+    }
+
+    /// Runs `body` with a client and with the cache that an API server reads from, and closes both however it ends.
+    func run(
+        _ files: CertificateFiles,
+        logger: Logger,
+        preparing prepare: (EtcdStore) async throws -> Void = { _ in },
+        _ body: (any KeyValueStore) async throws -> Void
+    ) async throws {
+        let etcd = try self.client(files, logger: logger)
+        var failure: (any Error)?
+        do {
+            try await prepare(etcd)
+            let store = CachedStore(etcd, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
+            try await store.run { try await body(store) }
+        } catch {
+            failure = error
+        }
+        await etcd.shutdown()
+        if let failure { throw failure }
+    }
+
+    /// Marks an empty etcd as this cluster's. Two clusters with different CAs in one etcd would ruin each other.
+    /// - Parameters:
+    ///   - id: a text that all control planes of the cluster have in common, and no other.
+    ///   - isNew: false if the cluster has had objects before.
+    /// - Throws: `BootstrapError` if the etcd has another cluster's objects, or has lost this one's.
+    func claim(_ store: any KeyValueStore, id: String, isNew: Bool) async throws {
+        let own = Array(id.utf8)
+        var owner = try await store.get(Self.ownerKey).value?.value
+        let keys = APIServer.keys
+        if owner == nil, try await store.count(start: keys.start, end: keys.end, revision: 0) == 0 {
+            guard isNew else {
+                let remedy = "restore its snapshot, or correct --etcd-servers"
+                throw BootstrapError(
+                    .badOption,
+                    "\(self.name) is empty, though this cluster has had objects: \(remedy)"
+                )
+            }
+            _ = try await store.put(Self.ownerKey, own, expectedModRevision: 0, lease: 0)
+            owner = try await store.get(Self.ownerKey).value?.value
+        }
+        guard owner == own else {
+            throw BootstrapError(
+                .badOption,
+                "\(self.name) holds another cluster. To add a control plane to that one, run `martlet reset` and "
+                    + "`martlet join --control-plane` here. A new cluster needs an etcd of its own"
+            )
+        }
+    }
+}

@@ -1,0 +1,101 @@
+internal import ArgumentParser
+internal import Core
+internal import Linux
+
+/// The flags that `up`, `init`, `join` and `restore` have in common: one for each `Setting`.
+///
+/// Commands declare them for the sake of `--help` and of the syntax check. Their values come from a
+/// `ClusterConfiguration`, which also knows the configuration file and the saved settings.
+struct NodeFlags: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "Configuration file; by default \(ConfigurationFile.defaultPath). See `martlet config explain`.",
+            valueName: "file"
+        )
+    )
+    var config: String?
+
+    @OptionGroup(title: "Node and cluster") var cluster: ClusterFlags
+    @OptionGroup(title: "Labels and taints") var marks: NodeMarks.Flags
+    @OptionGroup(title: "Several nodes") var network: MultiNodeFlags
+    @OptionGroup(title: "Store") var store: StoreFlags
+    @OptionGroup(title: "Container runtime") var runtime: RuntimeFlags
+    @OptionGroup(title: "Admission") var admission: AdmissionFlags
+    @OptionGroup(title: "Audit log") var audit: AuditFlags
+    @OptionGroup(title: "Scheduled backups") var backup: BackupSchedule.Flags
+    @OptionGroup(title: "Components") var components: ComponentFlags
+}
+
+/// The flags that choose and limit the store.
+struct StoreFlags: ParsableArguments {
+    @OptionGroup var etcd: ExternalStore.Flags
+    @Option(help: "Size of the built-in store in bytes, above which writes are refused; by default 2 GiB.")
+    var quotaBackendBytes: Int?
+
+    func apply(to options: inout ClusterOptions) throws {
+        options.externalStore = try self.etcd.store()
+        guard let quota = self.quotaBackendBytes else { return }
+        guard options.externalStore == nil else {
+            throw BootstrapError(.badOption, "--quota-backend-bytes is for the built-in store, not for --etcd-servers")
+        }
+        guard (16 << 20...1 << 40).contains(quota) else {
+            throw BootstrapError(.badOption, "--quota-backend-bytes \(quota) is not between 16 MiB and 1 TiB")
+        }
+        options.storeQuotaBytes = quota
+    }
+}
+
+/// The flags that choose the container runtime.
+struct RuntimeFlags: ParsableArguments {
+    @Option(help: "CRI socket of a runtime to use instead of the built-in one: unix:///run/containerd/containerd.sock.")
+    var containerRuntimeEndpoint: String?
+    @Option(help: "OCI runtime for the built-in runtime to use; by default runc or crun, whichever works here.")
+    var ociRuntime: String?
+    @Option(help: "Path of a containerd shim for the built-in runtime to use instead of its own.")
+    var runtimeShim: String?
+
+    func apply(to options: inout ClusterOptions) throws {
+        (options.ociRuntime, options.foreignShimPath) = (self.ociRuntime, self.runtimeShim)
+        guard let endpoint = self.containerRuntimeEndpoint else { return }
+        let path = String(endpoint.trimmingPrefix("unix://"))
+        guard path.hasPrefix("/") else {
+            throw BootstrapError(.badOption, "--container-runtime-endpoint \(endpoint) is not unix:// and a path")
+        }
+        guard path != ClusterLayout(options).runtimeSocket else { return }
+        let hasOwnRegistries = options.registryConfigPath != ClusterOptions.defaultRegistryConfigPath
+        guard self.ociRuntime == nil, self.runtimeShim == nil, !hasOwnRegistries else {
+            throw BootstrapError(
+                .badOption,
+                "--oci-runtime, --runtime-shim and --registry-config-path are for the built-in runtime: configure the "
+                    + "one at --container-runtime-endpoint in its own files"
+            )
+        }
+        options.externalRuntime = ExternalRuntime(socket: path)
+    }
+}
+
+/// The flags that pass a flag on to a component. `CommandLineSettings` takes them apart.
+struct ComponentFlags: ParsableArguments {
+    @Option(help: ArgumentHelp("A flag of kube-apiserver, such as oidc-client-id=ID.", valueName: "name=value"))
+    var kubeApiserverArg: [String] = []
+    @Option(
+        help: ArgumentHelp(
+            "A flag of kube-controller-manager, such as node-monitor-grace-period=20s.",
+            valueName: "name=value"
+        )
+    )
+    var kubeControllerManagerArg: [String] = []
+    @Option(help: ArgumentHelp("A flag of the kubelet, such as max-pods=200.", valueName: "name=value"))
+    var kubeletArg: [String] = []
+}
+
+extension ParsableArguments {
+    /// Like `parse`, with an error whose description is the parser's message.
+    static func checked(_ arguments: [String]) throws -> Self {
+        do {
+            return try Self.parse(arguments)
+        } catch {
+            throw BootstrapError(.badOption, Self.message(for: error))
+        }
+    }
+}

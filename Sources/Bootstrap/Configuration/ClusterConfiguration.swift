@@ -1,0 +1,197 @@
+internal import Core
+internal import Linux
+
+/// The settings of a node, from all of their sources. Every command that starts a node goes by one rule: what was set
+/// stays set until it is changed.
+///
+/// The node has saved its settings, and what the configuration file said when it did so. A key that has changed in the
+/// file since then replaces the saved value, and a flag on the command line replaces both. This is the three-way merge
+/// of `kubectl apply`.
+struct ClusterConfiguration: Sendable {
+    /// The settings that make a machine the node that it is. `init`, `join` and `restore` save them even where they are
+    /// defaults, which may be others tomorrow.
+    private static let identity: Set = [
+        "--role", "--node-name", "--node-ip", "--pod-cidr", "--service-cidr", "--cluster-domain",
+        "--control-plane-endpoint",
+    ]
+
+    /// The values by flag. A setting that is not among them has its default.
+    var flags: [String: String]
+    /// The flags whose values the command line names, or the file has changed.
+    private(set) var changed: Set<String>
+    /// The role that the machine has had so far.
+    let savedRole: NodeRole
+    let commandLine: CommandLineSettings
+    let file: ConfigurationFile
+    /// The path of the configuration file, whether it exists or not; nil for a second cluster on the machine.
+    let filePath: String?
+    let saved: SavedFlags
+
+    /// Reads the sources. Nothing is written, and the values are checked only by `options()`.
+    /// - Parameter arguments: the command line, after the argument parser has accepted it.
+    init(arguments: [String]) throws {
+        let given = try CommandLineSettings(arguments)
+        let named = given.filePath.map {
+            ConfigurationFile.directory("dataDirectory", in: $0) ?? ClusterOptions.defaultDataDirectory
+        }
+        let directory = given.flags["--data-dir"] ?? named ?? ConfigurationFile.dataDirectory
+        let saved = SavedFlags(dataDirectory: directory)
+        var (before, applied) = (saved.flagsOrThoseOfLastStart, saved.appliedFile)
+        let state = given.flags["--state-dir"] ?? before["--state-dir"] ?? ConfigurationFile.stateDirectory
+        // A second cluster, such as that of a test, must not get the first one's external etcd or backup directory.
+        let isFirst = [ClusterOptions.defaultStateDirectory, ConfigurationFile.stateDirectory].contains(state)
+        let formerPath = applied.removeValue(forKey: "--config")
+        self.filePath = given.filePath ?? formerPath ?? (isFirst ? ConfigurationFile.defaultPath : nil)
+        self.file = try self.filePath.map(ConfigurationFile.init(path:)) ?? ConfigurationFile()
+        self.savedRole = NodeRole(flags: before)
+        (self.commandLine, self.saved) = (given, saved)
+        before["--worker"] = nil
+        let role = self.savedRole
+        (self.flags, self.changed) = Self.merge(
+            saved: before,
+            applied: applied,
+            file: self.file.flags,
+            commandLine: given.flags,
+            keeping: Self.identity.filter { Self.isNeeded($0, in: role) }
+        )
+        self.flags["--data-dir"] = directory
+        self.flags["--role"] = self.savedRole.rawValue
+        self.changed.remove("--role")
+    }
+
+    /// True if a node of this role must not fall back on the flag's default.
+    static func isNeeded(_ flag: String, in role: NodeRole) -> Bool {
+        // A worker follows its address when that changes.
+        role != .single && Self.identity.contains(flag) && (flag != "--node-ip" || role == .controlPlane)
+    }
+
+    /// The rule. Pure.
+    /// - Parameters:
+    ///   - applied: the file's values when `saved` was written.
+    ///   - kept: the flags that keep their values when their keys are removed from the file.
+    static func merge(
+        saved: [String: String],
+        applied: [String: String],
+        file: [String: String],
+        commandLine: [String: String],
+        keeping kept: Set<String>
+    ) -> (flags: [String: String], changed: Set<String>) {
+        let file = file.filter { Setting.isSet($0.key, to: $0.value) }
+        var flags = saved
+        for (flag, value) in file where applied[flag] != value { flags[flag] = value }
+        for (flag, value) in applied where file[flag] == nil && saved[flag] == value && !kept.contains(flag) {
+            flags[flag] = nil
+        }
+        for (flag, value) in commandLine { flags[flag] = Setting.isSet(flag, to: value) ? value : nil }
+        flags.merge(file) { chosen, _ in chosen }
+        let edited = Set(file.keys).union(applied.keys).filter { file[$0] != applied[$0] }
+        return (flags, edited.union(commandLine.keys))
+    }
+
+    /// True if the user asks for a value, on the command line or in the file.
+    func isAsked(_ flag: String) -> Bool { self.commandLine.flags[flag] != nil || self.file.flags[flag] != nil }
+
+    /// Gives the node its role. Throws if the file declares another, or a flag is of no use in it.
+    mutating func assume(_ role: NodeRole) throws {
+        if let declared = self.file.flags["--role"].flatMap(NodeRole.init(rawValue:)), declared != role {
+            throw BootstrapError(
+                .badOption,
+                "\(self.file.origins["--role"] ?? "") has `role: \(declared)`, but this would start the machine as "
+                    + "\(role): change that key, or set the machine up with \(declared.command)"
+            )
+        }
+        self.flags["--role"] = role.rawValue
+        guard role == .worker else { return }
+        if let flag = self.commandLine.flags.keys.filter(Self.isOfControlPlanes).min() {
+            throw BootstrapError(.badOption, "\(flag) is for control planes, and this machine is a worker")
+        }
+        self.flags = self.flags.filter { !Self.isOfControlPlanes($0.key) }
+    }
+
+    /// A worker has an endpoint, too: the one at which it has joined.
+    private static func isOfControlPlanes(_ flag: String) -> Bool {
+        Setting.scope(of: flag).excludesWorkers && flag != "--control-plane-endpoint"
+    }
+
+    /// Forgets an address that was saved for the node, if the machine no longer has it.
+    mutating func forgetLostAddress() {
+        if !self.isAsked("--node-ip"), !SavedFlags.isOnMachine(self.flags["--node-ip"]) {
+            self.flags["--node-ip"] = nil
+        }
+    }
+
+    /// Takes over what a command has worked out for the node.
+    /// - Parameter own: the flags of the options from which it began.
+    mutating func adopt(_ flags: [String: String], insteadOf own: [String: String]) {
+        for flag in Set(flags.keys).union(own.keys) where flags[flag] != own[flag] || Self.identity.contains(flag) {
+            self.flags[flag] = flags[flag].flatMap { Setting.isSet(flag, to: $0) ? $0 : nil }
+        }
+    }
+
+    /// The settings as checked values.
+    /// - Parameter families: those of a cluster whose settings name none; by default the machine's.
+    func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
+        do {
+            return try ClusterOptions(flags: self.flags, preferring: families)
+        } catch {
+            throw self.explaining(error)
+        }
+    }
+
+    /// The error, with a line for each flag in its message whose value is not from the command line.
+    func explaining(_ error: any Error) -> any Error {
+        guard var error = error as? BootstrapError else { return error }
+        let words = Set(
+            error.message.split { " :,()<>`".contains($0) }.map { ClusterFlags.aliases[String($0)] ?? "\($0)" }
+        )
+        for setting in Setting.all where words.contains(setting.ownFlag) && self.flags[setting.flag] != nil {
+            guard self.commandLine.flags[setting.flag] == nil, setting.flag != "--data-dir" else { continue }
+            let origin = self.fileOrigin(of: setting.flag).map { "is \(setting.path) in \($0)" }
+            let saved = "is saved from an earlier start; `martlet config unset \(setting.path)` forgets it"
+            error.message += "\n\(setting.ownFlag) \(origin ?? saved)."
+        }
+        return error
+    }
+
+    /// The file that a flag's value is from; nil if it is from elsewhere.
+    func fileOrigin(of flag: String) -> String? {
+        self.file.flags[flag] == self.flags[flag] ? self.file.origins[flag] : nil
+    }
+
+    /// One sentence for each thing in a configuration file that has no effect.
+    var remarks: [String] {
+        guard self.filePath != nil else {
+            let files = (try? ConfigurationFile.files(at: ConfigurationFile.defaultPath)) ?? []
+            return files.prefix(1).map { "\($0) is not read, because this cluster has its own --state-dir." }
+        }
+        let settings = Setting.all.filter { self.file.flags[$0.flag]?.isEmpty == false && $0.flag != "--role" }
+        let unused = settings.filter { self.flags[$0.flag] == nil }.map(\.path)
+        let overridden = settings.compactMap { setting -> String? in
+            guard let value = self.flags[setting.flag], value != self.file.flags[setting.flag],
+                self.commandLine.flags[setting.flag] == nil
+            else { return nil }
+            let file = self.file.origins[setting.flag] ?? ""
+            return "\(setting.path) is \(value) from an earlier command, not what \(file) says; "
+                + "`martlet config unset \(setting.path)` goes back to that."
+        }
+        return overridden + (unused.isEmpty ? [] : ["Only control planes use \(unused.joined(separator: ", "))."])
+    }
+
+    /// Runs the preflight checks, and takes the node's directories.
+    func claimMachine(_ preflight: Preflight) async throws {
+        // The marker of an earlier version, which is about to be replaced, may be the only record of the settings.
+        let former = self.saved.flagsOrThoseOfLastStart
+        do {
+            try await preflight.checkAndClaim()
+        } catch {
+            throw self.explaining(error)
+        }
+        if self.saved.flags.isEmpty { try self.saved.write(former) }
+    }
+
+    /// Makes these the node's saved settings.
+    func save() throws {
+        try self.saved.write(self.flags)
+        try self.saved.write(appliedFile: self.file.flags.merging(["--config": self.filePath ?? ""]) { $1 })
+    }
+}

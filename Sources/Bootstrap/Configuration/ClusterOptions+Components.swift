@@ -1,0 +1,108 @@
+internal import APIServer
+internal import ArgumentParser
+internal import Controllers
+internal import Core
+internal import Identity
+internal import Kubelet
+internal import KubernetesClient
+internal import Scheduler
+internal import Transport
+
+/// The settings that go through the flags of the components that run alone, so that each has one meaning.
+extension ClusterOptions {
+    /// The flags of `martlet apiserver` that `--kube-apiserver-arg` passes on.
+    struct ServerFlags: ParsableArguments {
+        @OptionGroup var access: AccessFlags
+        @OptionGroup var requests: RequestFlags
+        @OptionGroup var services: APIServerServiceFlags
+        @OptionGroup var tokens: APIServerTokenFlags
+        @Option(help: "EncryptionConfiguration file, such as one for KMS, to use instead of the cluster's own keys.")
+        var encryptionProviderConfig: String?
+        @Option(help: "Reach aggregated API servers at their endpoints rather than their cluster IPs.")
+        var enableAggregatorRouting = false
+    }
+
+    /// The value that was set for a flag of a component.
+    func value(of name: String, for component: Setting.Component) -> String? { self.givenFlags[component.flag(name)] }
+
+    /// The user's EncryptionConfiguration; nil if the cluster's own keys encrypt the Secrets.
+    var userEncryptionPath: String? { self.value(of: "encryption-provider-config", for: .apiServer)?.nonEmpty }
+
+    private func arguments(of component: Setting.Component) -> [String] {
+        Setting.all.filter { $0.component == component }.flatMap { setting -> [String] in
+            guard let value = self.givenFlags[setting.flag], !value.isEmpty || setting.form != .path else { return [] }
+            let values = setting.form == .repeated ? value.split(separator: ",").map(String.init) : [value]
+            return values.map { "\(setting.ownFlag)=\($0)" }
+        }
+    }
+
+    /// Applies the API server's settings, and reads the files that they name.
+    func apply(to configuration: inout APIServer.Configuration) throws {
+        if self.isMultiNode { configuration.anonymousPaths?.insert(ClusterInfo.path) }
+        let flags = try ServerFlags.checked(self.arguments(of: .apiServer))
+        flags.tokens.applyIssuers(to: &configuration)
+        try flags.services.apply(to: &configuration)
+        try flags.access.apply(to: &configuration)
+        try flags.requests.apply(to: &configuration)
+        let modes = Set(configuration.authorizationModes)
+        guard modes.isSuperset(of: ["Node", "RBAC"]) || modes.contains("AlwaysAllow") else {
+            let flag = configuration.files.authorization == nil ? "--authorization-mode" : "--authorization-config"
+            throw BootstrapError(
+                .badOption,
+                "\(flag) must include Node and RBAC, by which the components get their rights"
+            )
+        }
+        configuration.routesToEndpoints = flags.enableAggregatorRouting
+        configuration.encryptionProviderConfig = self.userEncryptionPath ?? ClusterLayout(self).encryption
+        configuration.takesBootstrapTokens = true
+        configuration.features = self.features
+        configuration.audit = self.audit
+        configuration.serviceCIDRs = self.serviceRanges.map(\.description)
+        configuration.advertiseAddress = self.nodeAddress
+        self.admission.apply(to: &configuration)
+    }
+
+    /// The settings of the node lifecycle controller.
+    func nodeLifecycle() throws -> NodeLifecycleOptions {
+        try NodeLifecycleFlags.checked(self.arguments(of: .controllerManager)).options()
+    }
+
+    /// The kubelet's configuration, without its certificates.
+    func kubeletConfiguration() throws -> Kubelet.Configuration {
+        let layout = ClusterLayout(self)
+        let defaults = [
+            "--hostname-override": self.nodeName, "--node-ip": FamilyList.text(self.nodeAddresses),
+            "--container-runtime-endpoint": self.externalRuntime?.socket ?? layout.runtimeSocket,
+            "--root-dir": layout.kubelet, "--pod-logs-dir": layout.podLogs, "--pod-manifest-path": layout.manifests,
+            "--cluster-dns": self.dnsServiceAddress, "--cluster-domain": self.domain, "--address": self.anyAddress,
+            "--port": "\(self.kubeletPort)", "--healthz-port": "0", "--cgroup-root": "/" + self.cgroupName,
+            "--seccomp-default": "\(self.seccompDefault)", "--pod-max-pids": "\(self.podProcessesMax)",
+        ]
+        let command = try KubeletCommand.checked(SavedFlags.arguments(defaults) + self.arguments(of: .kubelet))
+        var configuration: Kubelet.Configuration
+        do {
+            configuration = try command.settings()
+        } catch {
+            throw BootstrapError(.badOption, "kubelet: \(error)")
+        }
+        configuration.certificateDirectory = nil
+        configuration.hasCloudProvider = self.hasCloudProvider
+        configuration.features = self.features
+        configuration.nodeLabels = self.marks.kubeletLabels
+        configuration.nodeTaints = self.marks.taints
+        return configuration
+    }
+
+    /// Throws for the first setting of a component that is wrong, or names a file that cannot be used.
+    func checkComponents() throws {
+        _ = try self.kubeletConfiguration()
+        guard !self.isWorker else { return }
+        _ = try SchedulerSettings(self)
+        _ = try self.nodeLifecycle()
+        let unused = RenewableCertificate(chainPEM: "", privateKeyPEM: "")
+        var server = APIServer.Configuration(tls: TLSServerConfiguration(certificate: unused))
+        try self.apply(to: &server)
+        if let path = self.userEncryptionPath { _ = try RequiredFile.read(path, flag: "--encryption-provider-config") }
+        try self.externalStore?.checkFiles()
+    }
+}

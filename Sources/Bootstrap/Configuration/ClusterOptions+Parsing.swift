@@ -1,0 +1,60 @@
+internal import APIServer
+internal import ArgumentParser
+internal import Core
+internal import Proxy
+
+extension ClusterOptions {
+    /// The flags of `martlet up` that are settings.
+    struct Flags: ParsableArguments {
+        @OptionGroup var node: NodeFlags
+        @OptionGroup var localNodes: LocalCluster.Flags
+    }
+
+    /// The entries among a node's flags that commands record, and that no command line has. `--worker` is the way in
+    /// which earlier versions recorded that role.
+    static let recordedFlags: Set = ["--role", "--has-store", "--kubeadm-cluster", "--worker"]
+
+    /// The options to which a node's flags lead. Throws for the first value that is wrong.
+    /// - Parameter families: those of a cluster whose flags name none; by default the machine's.
+    init(flags: [String: String], preferring families: [IPFamily]? = nil) throws {
+        let parsed = try Flags.checked(SavedFlags.arguments(flags.filter { !Self.recordedFlags.contains($0.key) }))
+        let node = parsed.node
+        self = try node.cluster.options(preferring: parsed.localNodes.networks()?.map(\.family) ?? families)
+        self.givenFlags = flags.filter { Setting.isSet($0.key, to: $0.value) && $0.key != "--worker" }
+        self.role = NodeRole(flags: flags)
+        self.hasStore = flags["--has-store"] == "true"
+        self.isInKubeadmCluster = flags["--kubeadm-cluster"] == "true"
+        self.localNodes = try parsed.localNodes.shape(families: self.families)
+        try node.network.apply(to: &self)
+        try node.store.apply(to: &self)
+        try node.runtime.apply(to: &self)
+        self.marks = try node.marks.marks(isWorker: self.isWorker)
+        self.admission = try node.admission.options(defaults: .cluster)
+        self.audit = try node.audit.configuration(defaults: .cluster(path: ClusterLayout(self).auditLog))
+        self.backupSchedule = try node.backup.schedule()
+        if self.isWorker, !self.isNodeAddressFixed {
+            self.nodeAddress = self.endpoint.flatMap(self.address(towards:)) ?? self.nodeAddress
+        }
+        try self.checkRole()
+    }
+
+    /// Throws for a setting that has no meaning in the node's role.
+    private func checkRole() throws {
+        guard self.localNodes == nil || self.role == .single && self.externalRuntime == nil else {
+            throw BootstrapError(.badOption, "--nodes is only for `martlet up`, and only with the built-in runtime")
+        }
+        guard self.role == .single else { return }
+        let isRouted = ![.auto, .external].contains(self.networkBackend) && self.localNodes == nil
+        let unused = [
+            ("--control-plane-endpoint", self.endpoint != nil), ("--control-plane-vip", self.virtualIP != nil),
+            ("--network-backend", isRouted),
+        ]
+        for (flag, isSet) in unused where isSet {
+            let value = self.givenFlags[flag] ?? ""
+            throw BootstrapError(
+                .badOption,
+                "\(flag) \(value) is for a cluster of several machines: use `martlet init`"
+            )
+        }
+    }
+}

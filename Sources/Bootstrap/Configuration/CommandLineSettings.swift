@@ -1,0 +1,52 @@
+internal import Linux
+
+/// The settings that a command line names. The argument parser has checked its syntax, but cannot tell a flag that was
+/// given with its default value from one that was left out.
+struct CommandLineSettings: Sendable {
+    /// The values by flag.
+    private(set) var flags: [String: String] = [:]
+    /// The absolute path after `--config`.
+    private(set) var filePath: String?
+
+    init(_ arguments: [String], directory: String = CurrentProcess.directory ?? "/") throws {
+        var rest = arguments[...]
+        while let word = rest.popFirst() {
+            let (given, attached) = Self.halves(word)
+            let name = ClusterFlags.aliases[given] ?? given
+            let component = Setting.Component(rawValue: name)
+            guard name == "--config" || component != nil || Setting.byFlag[name] != nil else { continue }
+            let value = attached ?? rest.popFirst() ?? ""
+            if let setting = Setting.byFlag[name] {
+                try self.flags.add(setting, value: setting.resolving(value, in: directory))
+            } else if let component {
+                try self.add(value, of: component, directory: directory)
+            } else {
+                self.filePath = value.hasPrefix("/") ? value : "\(directory)/\(value)"
+            }
+        }
+        guard arguments.contains("--network-encryption") else { return }
+        let backend = self.flags.updateValue("wireguard", forKey: "--network-backend") ?? "auto"
+        guard ["auto", "wireguard"].contains(backend) else {
+            throw BootstrapError(.badOption, "--network-backend \(backend) cannot be encrypted")
+        }
+    }
+
+    /// Adds `NAME=VALUE` of a component. A name alone means true, as it does to Kubernetes' programs.
+    private mutating func add(_ argument: String, of component: Setting.Component, directory: String) throws {
+        let (name, value) = Self.halves(String(argument.drop { $0 == "-" }))
+        do {
+            guard let setting = try Setting.named(name, of: component, value: value ?? "true") else { return }
+            guard value != nil || setting.form == .flag else {
+                throw BootstrapError(.badOption, "\(name) needs a value, as in \(name)=VALUE")
+            }
+            try self.flags.add(setting, value: setting.resolving(value ?? "true", in: directory))
+        } catch {
+            throw BootstrapError(.badOption, "\(component.rawValue): \(error)")
+        }
+    }
+
+    private static func halves(_ word: String) -> (name: String, value: String?) {
+        let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
+        return (parts.first ?? "", parts.dropFirst().first)
+    }
+}

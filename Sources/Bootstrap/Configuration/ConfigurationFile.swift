@@ -1,0 +1,146 @@
+internal import KubernetesAPI
+internal import Linux
+
+/// The settings in a file of kind `ClusterConfiguration`, and in the files of the directory `FILE.d` beside it.
+///
+/// Those are read after it, in the order of their names. Each key replaces the whole value that earlier files gave it.
+struct ConfigurationFile: Sendable {
+    static let defaultPath = "/etc/martlet/config.yaml"
+    static let (apiVersion, kind) = ("martlet.io/v1", "ClusterConfiguration")
+    private static let bytesMax = 1 << 20
+
+    /// The data directory of the machine's own cluster, for commands that are not told of another.
+    static let dataDirectory =
+        Self.directory("dataDirectory", in: Self.defaultPath) ?? ClusterOptions.defaultDataDirectory
+    /// Its state directory, likewise.
+    static let stateDirectory =
+        Self.directory("stateDirectory", in: Self.defaultPath) ?? ClusterOptions.defaultStateDirectory
+
+    /// The values by flag.
+    private(set) var flags: [String: String] = [:]
+    /// The path of the file that each value is from, by flag.
+    private(set) var origins: [String: String] = [:]
+
+    /// No file.
+    init() {}
+
+    /// Reads the files. Only the one at the default path may be missing.
+    init(path: String) throws {
+        guard path == Self.defaultPath || Files.exists(path) else {
+            throw BootstrapError(.file, "the configuration file \(path) does not exist: --config names another")
+        }
+        for file in try Self.files(at: path) {
+            do {
+                try self.add(Files.read(file, upTo: Self.bytesMax), from: file)
+            } catch {
+                throw BootstrapError(.badOption, "\(file): \(error)")
+            }
+        }
+    }
+
+    /// The files that make up the configuration at `path`, as far as they exist.
+    static func files(at path: String) throws -> [String] {
+        let names = Files.exists("\(path).d") ? try Files.names(in: "\(path).d").sorted() : []
+        let added = names.filter { ($0.hasSuffix(".yaml") || $0.hasSuffix(".yml")) && !$0.hasPrefix(".") }
+        return (Files.exists(path) ? [path] : []) + added.map { "\(path).d/\($0)" }
+    }
+
+    /// The value of a key that names a directory. A mistake elsewhere in the files must not keep a node from being
+    /// found and stopped.
+    static func directory(_ key: String, in path: String) -> String? {
+        ((try? Self.files(at: path)) ?? []).reversed().lazy.compactMap { file in
+            (try? YAMLReader.value(Files.read(file, upTo: Self.bytesMax)))?[key]?.string
+        }.first
+    }
+
+    /// Adds the settings of one file.
+    mutating func add(_ yaml: [UInt8], from file: String) throws {
+        let documents = try YAMLReader.documents(yaml).filter { $0 != .null }
+        guard let document = documents.first else { return }
+        guard document["apiVersion"]?.string?.hasPrefix("kubeadm.") != true else {
+            throw BootstrapError(.badOption, "this is a file of kubeadm's, which only `martlet init` and `join` take")
+        }
+        guard documents.count == 1, var object = document.object, object["apiVersion"]?.string == Self.apiVersion,
+            object["kind"]?.string == Self.kind
+        else {
+            let head = "`apiVersion: \(Self.apiVersion)` and `kind: \(Self.kind)`"
+            throw BootstrapError(.badOption, "it must be one YAML document that begins with \(head)")
+        }
+        if let key = try YAMLReader.valueWithDuplicates(yaml).duplicates.first {
+            throw BootstrapError(.badOption, "a key is there twice: \(key)")
+        }
+        (object["apiVersion"], object["kind"]) = (nil, nil)
+        var reader = Reader(directory: Files.parent(file))
+        for member in object.members { try reader.read(member.value, at: member.key) }
+        if let path = reader.unknown.first?.path {
+            let hint = Setting.hint(path, among: Array(Reader.sections) + Setting.all.map(\.path))
+            throw BootstrapError(.badOption, "\(path) is not a key that Martlet supports\(hint)")
+        }
+        for flag in reader.cleared { (self.flags[flag], self.origins[flag]) = (nil, nil) }
+        for (flag, value) in reader.flags { (self.flags[flag], self.origins[flag]) = (value, file) }
+    }
+}
+
+extension ConfigurationFile {
+    /// Turns the fields of one document into flags. Pure.
+    struct Reader {
+        /// The paths that have other keys below them.
+        static let sections = Set(
+            (Setting.all.map(\.path) + KubeletConfigurationField.all.keys.map { "kubelet.\($0)" }).flatMap { path in
+                path.indices.filter { path[$0] == "." }.map { String(path[..<$0]) }
+            }
+        )
+
+        /// The base of relative paths.
+        let directory: String
+        private(set) var flags: [String: String] = [:]
+        /// The flags whose keys ask for the default.
+        private(set) var cleared: [String] = []
+        /// The fields that are no settings.
+        private(set) var unknown: [(path: String, value: JSONValue)] = []
+
+        init(directory: String) { self.directory = directory }
+
+        mutating func read(_ value: JSONValue, at path: String) throws {
+            if let setting = Setting.byPath[path == "kubelet.featureGates" ? "featureGates" : path] {
+                let isOff = setting.flag == "--audit-log-path" && value == ""
+                try self.set(setting, to: isOff ? "" : setting.form.text(of: value, at: path), at: path)
+            } else if path.hasPrefix("kubelet."), let field = KubeletConfigurationField.all[String(path.dropFirst(8))] {
+                guard let text = try field.form.text(of: value, at: path) else { return }
+                do {
+                    guard let setting = try Setting.named(field.flag, of: .kubelet, value: text) else { return }
+                    try self.set(setting, to: text, at: path)
+                } catch let error as BootstrapError {
+                    throw BootstrapError(.badOption, "\(path): \(error)")
+                }
+            } else if Self.sections.contains(path) {
+                guard value == .null || value.object != nil else {
+                    throw BootstrapError(.badOption, "\(path) must be a map, not \(value.text.prefix(200))")
+                }
+                for member in value.object?.members ?? [] { try self.read(member.value, at: "\(path).\(member.key)") }
+            } else if !["kubelet.apiVersion", "kubelet.kind"].contains(path) {
+                self.unknown.append((path, value))
+            }
+        }
+
+        private mutating func set(_ setting: Setting, to text: String?, at path: String) throws {
+            guard let text else { return self.cleared.append(setting.flag) }
+            let value = setting.resolving(text, in: self.directory)
+            if !setting.form.accumulates, let other = self.flags[setting.flag], other != value {
+                throw BootstrapError(
+                    .badOption,
+                    "\(path) is \(value), but another key sets \(setting.flag) to \(other)"
+                )
+            }
+            try self.flags.add(setting, value: value)
+        }
+    }
+}
+
+extension Setting {
+    /// The value with a relative path made absolute, since the node is started again from other directories.
+    func resolving(_ value: String, in directory: String) -> String {
+        let isRelative = self.form == .path && !value.hasPrefix("/") && !["", "-"].contains(value)
+        return isRelative ? "\(directory == "/" ? "" : directory)/\(value)" : value
+    }
+}

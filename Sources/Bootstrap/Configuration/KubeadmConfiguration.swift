@@ -1,0 +1,265 @@
+internal import ArgumentParser
+internal import Core
+internal import KubernetesAPI
+internal import Linux
+
+/// A phase of `kubeadm init` that `--skip-phases` can leave out.
+enum InitPhase: String, CaseIterable, Sendable {
+    case preflight
+    case uploadCertificates = "upload-certs"
+    case markControlPlane = "mark-control-plane"
+    case bootstrapToken = "bootstrap-token"
+    case dns = "addon/coredns"
+    case proxy = "addon/kube-proxy"
+    case showJoinCommand = "show-join-command"
+}
+
+/// kubeadm's configuration file (`kubeadm.k8s.io/v1beta4`, and v1beta3 where it is the same) as flags. Pure.
+struct KubeadmConfiguration: Equatable {
+    /// The command that reads the file.
+    enum Command {
+        case initialization, join
+    }
+
+    /// The pseudo-flag for the address that `martlet join` takes as its argument.
+    static let joinEndpoint = "endpoint"
+
+    /// The flags for the fields that apply; the elements of a list are separated by commas.
+    private(set) var flags: [String: String] = [:]
+    /// The fields that have no effect and do no harm by that, as `Kind.path`.
+    private(set) var ignored: [String] = []
+    /// One line for each field that cannot be honoured, and may concern storage or security.
+    private(set) var refused: [String] = []
+    private let command: Command
+
+    /// - Parameter directory: the base of relative paths.
+    init(yaml: [UInt8], for command: Command, directory: String = "/") throws {
+        self.command = command
+        var phases: [String] = []
+        for document in try YAMLReader.documents(yaml) where document != .null {
+            guard let kind = document["kind"]?.string, let version = document["apiVersion"]?.string else {
+                throw BootstrapError(.badOption, "a document of the configuration has no kind or no apiVersion")
+            }
+            if version.hasPrefix("kubeadm."), !["kubeadm.k8s.io/v1beta4", "kubeadm.k8s.io/v1beta3"].contains(version) {
+                throw BootstrapError(.badOption, "\(kind) is of \(version): use kubeadm.k8s.io/v1beta4")
+            }
+            guard kind == "KubeletConfiguration" || (kind == "JoinConfiguration") == (command == .join) else {
+                self.ignored.append(kind)
+                continue
+            }
+            guard kind != "KubeletConfiguration" else {
+                try self.readKubelet(document, directory: directory)
+                continue
+            }
+            for (path, value) in try Self.leaves(of: document, at: kind)
+            where path != "\(kind).kind" && path != "\(kind).apiVersion" {
+                if let phase = Self.addons[path] {
+                    if value == "true" { phases.append(phase.rawValue) }
+                } else {
+                    try self.read(value, at: path)
+                }
+            }
+        }
+        if let listed = self.flags["--skip-phases"] { phases.append(listed) }
+        self.flags["--skip-phases"] = phases.isEmpty ? nil : phases.joined(separator: ",")
+    }
+
+    private mutating func read(_ value: String, at path: String) throws {
+        if let flag = (self.command == .join ? Self.joinFields : Self.initFields)[path] {
+            return try self.set(flag, to: value)
+        }
+        if path == "ClusterConfiguration.certificateValidityPeriod", let nanoseconds = DurationText.decode(value) {
+            return try self.set("--certificate-validity-seconds", to: "\(nanoseconds / 1_000_000_000)")
+        }
+        let field = String(path.drop { $0 != "." }.dropFirst())
+        guard let (prefix, component) = Self.extraArguments.first(where: { field.hasPrefix($0.key) }) else {
+            let isOfProxy = path.hasPrefix("KubeProxyConfiguration.")
+            let isHarmless =
+                Self.harmless.contains { field.hasPrefix($0) } || Self.defaults[field] == value || isOfProxy
+                || field.hasPrefix("scheduler.extraArgs.") && !Self.isSensitive(field)
+            return self.leaveOut(path, isHarmless: isHarmless)
+        }
+        let name = String(field.dropFirst(prefix.count))
+        let setting: Setting?
+        do {
+            setting = try Setting.named(name, of: component, value: value)
+        } catch {
+            // Nearly all that the API server can be told concerns who may do what, or what is stored.
+            let isHarmless = name == "v" || component != .apiServer && !Self.isSensitive(name)
+            return isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(error)")
+        }
+        if let setting { try self.set(setting.flag, to: value) }
+    }
+
+    private mutating func readKubelet(_ document: JSONValue, directory: String) throws {
+        var reader = ConfigurationFile.Reader(directory: directory)
+        for member in document.object?.members ?? [] {
+            var value = member.value
+            // kubeadm fills this in with its own CA, whose place Martlet's takes.
+            if value["x509"]?["clientCAFile"] == "/etc/kubernetes/pki/ca.crt", var object = value.object {
+                object["x509"] = nil
+                value = .object(object)
+            }
+            try reader.read(value, at: "kubelet.\(member.key)")
+        }
+        for (flag, value) in reader.flags.sorted(by: { $0.key < $1.key }) { try self.set(flag, to: value) }
+        for (path, value) in reader.unknown {
+            let field = String(path.dropFirst("kubelet.".count))
+            // These are the fields that protect something by being false.
+            let isUnset = KubeletConfigurationFile.isEmpty(value) && !field.hasPrefix("enable")
+            if !isUnset { self.leaveOut("KubeletConfiguration.\(field)", isHarmless: !Self.isSensitive(field)) }
+        }
+    }
+
+    private mutating func set(_ flag: String, to value: String) throws {
+        // The kubelet's two addresses count before the API server's one.
+        if flag == "--node-ip", self.flags[flag]?.contains(",") == true { return }
+        guard let setting = Setting.byFlag[flag] else { return self.flags[flag] = value }
+        try self.flags.add(setting, value: value)
+    }
+
+    private mutating func leaveOut(_ path: String, isHarmless: Bool) {
+        isHarmless ? self.ignored.append(path) : self.refused.append("\(path) is not supported")
+    }
+
+    /// The fields with a value that is not empty.
+    private static func leaves(of value: JSONValue, at path: String) throws -> [(path: String, value: String)] {
+        switch value {
+        case .null, .string(""), .array([]): []
+        case .object(let object): try object.members.flatMap { try Self.leaves(of: $0.value, at: "\(path).\($0.key)") }
+        case .array where path.hasSuffix(".taints"): [(path, try Setting.Form.taints.text(of: value, at: path) ?? "")]
+        // The components run on the host, where a volume's path is the same as in their pods would be.
+        case .array(let items)
+        where path.hasSuffix(".extraVolumes") && items.allSatisfy { $0["hostPath"] == $0["mountPath"] }: []
+        case .array(let items) where items.allSatisfy { $0.string != nil }:
+            [(path, items.compactMap(\.string).joined(separator: ","))]
+        // A list of flags, such as `extraArgs`.
+        case .array(let items) where items.allSatisfy { $0["name"]?.string != nil && $0["value"]?.string != nil }:
+            items.map { ("\(path).\($0["name"]?.string ?? "")", $0["value"]?.string ?? "") }
+        case .array(let items): try items.enumerated().flatMap { try Self.leaves(of: $1, at: "\(path)[\($0)]") }
+        case .string(let text): [(path, text)]
+        case .bool, .integer, .double: [(path, value.text)]
+        }
+    }
+
+    /// True if the name of a field or flag suggests that it concerns storage or security.
+    private static func isSensitive(_ name: String) -> Bool {
+        let words = [
+            "tls", "cert", "auth", "token", "key", "ca-file", "sign", "credential", "sysctl", "protect", "debug",
+            "readonly", "read-only", "handler", "query", "seccomp", "kubeconfig", "config", "root", "-dir", "storage",
+            "controllers", "manifest", "staticpod",
+        ]
+        return words.contains(where: name.lowercased().contains)
+    }
+
+    private static let extraArguments: [String: Setting.Component] = [
+        "apiServer.extraArgs.": .apiServer, "controllerManager.extraArgs.": .controllerManager,
+        "nodeRegistration.kubeletExtraArgs.": .kubelet,
+    ]
+
+    /// The beginnings of kubeadm's fields that concern its own images, pods and waiting times.
+    private static let harmless = [
+        "kubernetesVersion", "imageRepository", "clusterName", "timeouts.", "dns.image", "etcd.local.image",
+        "apiServer.timeoutForControlPlane", "nodeRegistration.imagePull", "bootstrapTokens[", "discovery.timeout",
+        "discovery.tlsBootstrapToken", "discovery.bootstrapToken.unsafeSkipCAVerification",
+    ]
+
+    /// The values that kubeadm fills in by itself, which are therefore nobody's choice.
+    private static let defaults = [
+        "certificatesDir": "/etc/kubernetes/pki", "caCertPath": "/etc/kubernetes/pki/ca.crt",
+        "etcd.local.dataDir": "/var/lib/etcd", "encryptionAlgorithm": "RSA-2048",
+        "caCertificateValidityPeriod": "87600h0m0s",
+    ]
+
+    private static let addons: [String: InitPhase] = [
+        "ClusterConfiguration.dns.disabled": .dns, "ClusterConfiguration.proxy.disabled": .proxy,
+    ]
+
+    private static let initFields = [
+        "InitConfiguration.bootstrapTokens[0].token": "--token",
+        "InitConfiguration.bootstrapTokens[0].ttl": "--token-ttl",
+        "InitConfiguration.certificateKey": "--certificate-key",
+        "InitConfiguration.localAPIEndpoint.advertiseAddress": "--node-ip",
+        "InitConfiguration.localAPIEndpoint.bindPort": "--secure-port",
+        "InitConfiguration.nodeRegistration.name": "--node-name",
+        "InitConfiguration.nodeRegistration.taints": "--node-taints",
+        "InitConfiguration.nodeRegistration.criSocket": "--container-runtime-endpoint",
+        "InitConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
+        "InitConfiguration.skipPhases": "--skip-phases",
+        "ClusterConfiguration.controlPlaneEndpoint": "--control-plane-endpoint",
+        "ClusterConfiguration.apiServer.certSANs": "--apiserver-cert-extra-sans",
+        "ClusterConfiguration.networking.podSubnet": "--pod-cidr",
+        "ClusterConfiguration.networking.serviceSubnet": "--service-cidr",
+        "ClusterConfiguration.networking.dnsDomain": "--cluster-domain",
+        "ClusterConfiguration.etcd.external.endpoints": "--etcd-servers",
+        "ClusterConfiguration.etcd.external.caFile": "--etcd-cafile",
+        "ClusterConfiguration.etcd.external.certFile": "--etcd-certfile",
+        "ClusterConfiguration.etcd.external.keyFile": "--etcd-keyfile",
+        "ClusterConfiguration.etcd.local.extraArgs.quota-backend-bytes": "--quota-backend-bytes",
+        "ClusterConfiguration.scheduler.extraArgs.config": "--scheduler-config",
+        "ClusterConfiguration.scheduler.extraArgs.feature-gates": "--feature-gates",
+    ]
+
+    private static let joinFields = [
+        "JoinConfiguration.discovery.bootstrapToken.apiServerEndpoint": Self.joinEndpoint,
+        "JoinConfiguration.discovery.bootstrapToken.token": "--token",
+        "JoinConfiguration.discovery.bootstrapToken.caCertHashes": "--discovery-token-ca-cert-hash",
+        "JoinConfiguration.controlPlane.certificateKey": "--certificate-key",
+        "JoinConfiguration.controlPlane.localAPIEndpoint.advertiseAddress": "--node-ip",
+        "JoinConfiguration.nodeRegistration.name": "--node-name",
+        "JoinConfiguration.controlPlane.localAPIEndpoint.bindPort": "--secure-port",
+        "JoinConfiguration.nodeRegistration.taints": "--node-taints",
+        "JoinConfiguration.nodeRegistration.criSocket": "--container-runtime-endpoint",
+        "JoinConfiguration.nodeRegistration.ignorePreflightErrors": "--ignore-preflight-errors",
+    ]
+}
+
+/// The flags that `init` and `join` have from kubeadm.
+struct KubeadmFlags: ParsableArguments {
+    @Flag(help: "Run the checks, print the node's settings, and change nothing.") var dryRun = false
+
+    /// The arguments after the name of the command. A file of kubeadm's after `--config` is replaced by its fields,
+    /// which the other arguments override.
+    static func arguments(for command: KubeadmConfiguration.Command) throws -> [String] {
+        var given = Array(CommandLine.arguments.dropFirst(2))
+        guard let path = try CommandLineSettings(given).filePath else { return given }
+        let file: KubeadmConfiguration
+        do {
+            let yaml = try Files.read(path)
+            let versions = try YAMLReader.documents(yaml).filter { $0 != .null }.map { $0["apiVersion"]?.string ?? "" }
+            guard versions.contains(where: { $0.contains(".k8s.io/") }) else { return given }
+            file = try KubeadmConfiguration(yaml: yaml, for: command, directory: Files.parent(path))
+        } catch {
+            throw BootstrapError(.badOption, "--config \(path): \(error)")
+        }
+        guard file.refused.isEmpty else {
+            let lines = file.refused.map { "\n  - \($0)" }.joined()
+            throw BootstrapError(.badOption, "\(path) has settings that cannot be honoured; remove them:\(lines)")
+        }
+        for field in file.ignored { Console().line("Warning: \(path): \(field) is ignored") }
+        while let index = given.firstIndex(of: "--config") { given.removeSubrange(index...index + 1) }
+        var flags = file.flags
+        var more = [flags.removeValue(forKey: KubeadmConfiguration.joinEndpoint)].compactMap(\.self)
+        if command == .join, flags["--certificate-key"] != nil { more.append("--control-plane") }
+        return more + SavedFlags.arguments(flags) + given.filter { !$0.hasPrefix("--config=") }
+    }
+
+    /// Runs the preflight checks of a first start, and takes the directories.
+    /// - Returns: false after a dry run.
+    func begin(_ preflight: Preflight, _ configuration: ClusterConfiguration, console: Console) async throws -> Bool {
+        var preflight = preflight
+        try await preflight.addFirstStartChecks()
+        guard self.dryRun else {
+            try await configuration.claimMachine(preflight)
+            return true
+        }
+        do {
+            try await preflight.check()
+        } catch {
+            throw configuration.explaining(error)
+        }
+        console.line("The checks pass. Nothing was changed; the node would run with:")
+        for argument in SavedFlags.arguments(preflight.options.flags) { console.line("  \(argument)") }
+        return false
+    }
+}

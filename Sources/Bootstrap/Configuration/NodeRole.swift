@@ -1,0 +1,24 @@
+/// The part that a machine has in its cluster.
+enum NodeRole: String, CaseIterable, Sendable {
+    /// The whole cluster, which no other machine can join. `martlet up` makes it.
+    case single
+    /// A control plane with its node, made by `martlet init` or `martlet join --control-plane`.
+    case controlPlane
+    /// A node without a control plane, made by `martlet join`.
+    case worker
+
+    /// The role in saved flags, also in those of versions that did not name it.
+    init(flags: [String: String]) {
+        let unnamed: Self = flags["--control-plane-endpoint"]?.isEmpty == false ? .controlPlane : .single
+        self = flags["--role"].flatMap(Self.init(rawValue:)) ?? (flags["--worker"] == "true" ? .worker : unnamed)
+    }
+
+    /// The command that gives a machine this role.
+    var command: String {
+        switch self {
+        case .single: "`martlet up`"
+        case .controlPlane: "`martlet init` or `martlet join --control-plane`"
+        case .worker: "`martlet join`"
+        }
+    }
+}

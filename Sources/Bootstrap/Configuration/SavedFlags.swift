@@ -1,0 +1,71 @@
+internal import Identity
+internal import Linux
+
+/// The settings that a node keeps in its data directory, one `--name=value` a line: see `ClusterConfiguration`.
+struct SavedFlags: Sendable {
+    private let dataDirectory: String
+
+    init(dataDirectory: String) { self.dataDirectory = dataDirectory }
+
+    private var file: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags") }
+    private var applied: SavedLines { SavedLines(path: "\(self.dataDirectory)/node-flags.applied") }
+
+    /// The saved flags by name; none on a machine that has not been a node.
+    var flags: [String: String] { Self.flags(in: self.file.lines.joined(separator: "\n")) }
+
+    /// The values of the configuration file when the flags were saved, and its path as `--config`.
+    var appliedFile: [String: String] { Self.flags(in: self.applied.lines.joined(separator: "\n")) }
+
+    /// The saved flags. Where an earlier version has saved none, those of the last start that were no defaults.
+    var flagsOrThoseOfLastStart: [String: String] {
+        let saved = self.flags
+        guard saved.isEmpty, let last = DirectoryMarker.ofCluster(in: self.dataDirectory)?.flags, last["--role"] == nil,
+            let defaults = try? ClusterOptions(flags: ["--data-dir": self.dataDirectory]).flags
+        else { return saved }
+        return last.filter { flag, value in
+            !value.isEmpty && value != defaults[flag] && (flag != "--node-ip" || Self.isOnMachine(value))
+        }
+    }
+
+    /// True if the machine has the first of the addresses in a value of `--node-ip`.
+    static func isOnMachine(_ addresses: String?) -> Bool {
+        guard let first = addresses?.split(separator: ",").first else { return false }
+        return (try? HostLinks().link(withAddress: String(first))) != nil
+    }
+
+    static func arguments(_ flags: [String: String]) -> [String] {
+        flags.filter { Setting.isSet($0.key, to: $0.value) }.map { "\($0.key)=\($0.value)" }.sorted()
+    }
+
+    /// The arguments, each on a line.
+    static func text(_ flags: [String: String]) -> String { Self.arguments(flags).map { $0 + "\n" }.joined() }
+
+    /// The reverse of `text(_:)`.
+    static func flags(in text: String) -> [String: String] {
+        var flags: [String: String] = [:]
+        for line in text.split(separator: "\n") {
+            let parts = line.split(separator: "=", omittingEmptySubsequences: false)
+            let count = Setting.Component(rawValue: String(parts[0])) == nil ? 1 : 2
+            guard parts.count > count else { continue }
+            flags[parts.prefix(count).joined(separator: "=")] = parts.dropFirst(count).joined(separator: "=")
+        }
+        return flags
+    }
+
+    func write(_ flags: [String: String]) throws { try self.file.write(Self.arguments(flags)) }
+
+    func write(appliedFile flags: [String: String]) throws { try self.applied.write(Self.arguments(flags)) }
+}
+
+/// A list in a file, one entry a line, by which a node finds the others again after a restart.
+struct SavedLines: Sendable {
+    let path: String
+
+    var lines: [String] { (Files.line(self.path) ?? "").split(separator: "\n").map(String.init) }
+
+    /// Writes the list unless the file has it.
+    func write(_ lines: [String]) throws {
+        guard lines != self.lines else { return }
+        try KeyFile.write(lines.map { $0 + "\n" }.joined(), to: self.path, mode: 0o600)
+    }
+}

@@ -1,0 +1,154 @@
+internal import ArgumentParser
+internal import KubernetesAPI
+
+/// The documentation of all settings, made from the help of their flags, as text, as Markdown and as a JSON schema.
+struct SettingsReference {
+    /// The documentation of one setting.
+    struct Entry {
+        let setting: Setting
+        var help: String
+        /// The default as the text of a flag; nil where there is none, or `help` describes it.
+        var defaultValue: String?
+
+        /// The way to set it on the command line.
+        var usage: String? {
+            guard setting.flag != "--role" else { return nil }
+            return setting.component.map { "\($0.rawValue) \(setting.ownFlag.dropFirst(2))=…" } ?? setting.flag
+        }
+    }
+
+    /// The settings that have no flag, or another default in a cluster than in the component that runs alone.
+    private static let exceptions = [
+        "role": "The role that the machine must have. Commands that would give it another one refuse to run.",
+        "kubelet.address": "Listen address; by default all of the cluster's IP families.",
+        "kubelet.clusterDNS": "DNS servers for pods; by default the cluster's own.",
+        "kubelet.healthzPort": "Port of the kubelet's healthz endpoint; by default it has none.",
+        "kubelet.podLogsDir": "Directory for container logs; by default logs in the data directory.",
+        "kubelet.staticPodPath": "Directory of static pod manifests; by default manifests in the data directory.",
+    ]
+
+    let entries: [Entry]
+
+    init() throws {
+        let own = try Self.help(of: ClusterOptions.Flags.self)
+        let components: [Setting.Component: [String: JSONValue]] = [
+            .apiServer: try Self.help(of: ClusterOptions.ServerFlags.self),
+            .controllerManager: try Self.help(of: NodeLifecycleFlags.self),
+            .kubelet: try Self.help(of: KubeletCommand.self),
+        ]
+        // The flags' own defaults follow this machine's configuration file.
+        let directories = [
+            "--data-dir": ClusterOptions.defaultDataDirectory, "--state-dir": ClusterOptions.defaultStateDirectory,
+        ]
+        self.entries = Setting.all.map { setting in
+            if let help = Self.exceptions[setting.path] { return Entry(setting: setting, help: help) }
+            let flag = (setting.component.flatMap { components[$0] } ?? own)[setting.ownFlag]
+            let help = (flag?["abstract"]?.string ?? "").replacing(": true or false.", with: ".")
+            let value = directories[setting.flag] ?? flag?["defaultValue"]?.string
+            return Entry(setting: setting, help: help, defaultValue: value?.isEmpty == false ? value : nil)
+        }
+    }
+
+    /// The descriptions of flags by name, from the JSON that `--experimental-dump-help` prints.
+    private static func help(of flags: any ParsableArguments.Type) throws -> [String: JSONValue] {
+        var parser = JSONParser(Array(flags._dumpHelp().utf8))
+        let pairs = try (parser.parse()["command"]?["arguments"]?.array ?? []).flatMap { argument in
+            (argument["names"]?.array ?? []).map { ("--\($0["name"]?.string ?? "")", argument) }
+        }
+        return Dictionary(pairs) { first, _ in first }
+    }
+
+    /// The entries for a key and for the keys below it, or for a flag.
+    func entries(for name: String) throws -> [Entry] {
+        let found = self.entries.filter { $0.setting.isNamed(name) }
+        guard found.isEmpty else { return found }
+        throw BootstrapError(.badOption, "there is no key \(name)\(Setting.hint(name, among: Setting.all.map(\.path)))")
+    }
+
+    /// The paragraph about one setting that `martlet config explain` prints.
+    static func text(of entry: Entry) -> String {
+        let facts = [
+            entry.defaultValue.map { "Default: \($0)" }, entry.usage.map { "Flag: \($0)" },
+            "Applies to: \(entry.setting.scope.summary)",
+        ]
+        let lines = [entry.help] + facts.compactMap(\.self)
+        return "\(entry.setting.path) (\(entry.setting.form.summary))\n" + lines.map { "    \($0)\n" }.joined()
+    }
+
+    /// The page of the user guide.
+    var markdown: String {
+        var text = """
+            # Configuration reference
+
+            Look up every key of the configuration file, with its flag and its default.
+
+            [Configuration](Configuration.md) says how the file works.
+            `martlet config explain --markdown` prints this page.
+
+            """
+        func section(_ entry: Entry) -> String {
+            entry.setting.path.contains(".") ? String(entry.setting.path.prefix { $0 != "." }) : "Top level"
+        }
+        var seen: Set<String> = []
+        for title in self.entries.map(section) where seen.insert(title).inserted {
+            text += "\n## \(title)\n\n| key and flag | type and default | applies to | meaning |\n|---|---|---|---|\n"
+            for entry in self.entries where section(entry) == title {
+                let cells = [
+                    "`\(entry.setting.path)`" + (entry.usage.map { ", `\($0)`" } ?? ""),
+                    entry.setting.form.summary + (entry.defaultValue.map { "; `\($0)`" } ?? ""),
+                    entry.setting.scope.summary, entry.help.replacing("<", with: "&lt;"),
+                ]
+                text += "| \(cells.joined(separator: " | ")) |\n"
+            }
+        }
+        return text
+    }
+
+    /// The JSON schema (draft 7) of the file, for editors.
+    var schema: JSONValue {
+        var root = self.schema(below: "")
+        var properties = root["properties"]?.object ?? JSONObject()
+        properties["apiVersion"] = ["const": .string(ConfigurationFile.apiVersion)]
+        properties["kind"] = ["const": .string(ConfigurationFile.kind)]
+        root["$schema"] = "http://json-schema.org/draft-07/schema#"
+        root["title"] = .string(ConfigurationFile.kind)
+        (root["required"], root["properties"]) = (["apiVersion", "kind"], .object(properties))
+        return .object(root)
+    }
+
+    private func schema(below prefix: String) -> JSONObject {
+        var properties = JSONObject()
+        for entry in self.entries where entry.setting.path.hasPrefix(prefix) {
+            let key = String(entry.setting.path.dropFirst(prefix.count).prefix { $0 != "." })
+            guard properties[key] == nil else { continue }
+            let isSection = prefix + key != entry.setting.path
+            var schema = isSection ? self.schema(below: "\(prefix)\(key).") : entry.setting.form.schema
+            if !isSection {
+                schema["description"] = .string(entry.help)
+                schema["default"] = entry.defaultValue.map(entry.setting.form.value)
+            }
+            properties[key] = .object(schema)
+        }
+        // A pasted KubeletConfiguration has further keys, which are the same as settings elsewhere.
+        let isOpen = prefix == "kubelet."
+        return ["type": "object", "additionalProperties": .bool(isOpen), "properties": .object(properties)]
+    }
+}
+
+extension Setting {
+    /// True for the setting's key, for that of a section above it, and for its flag without the dashes.
+    func isNamed(_ name: String) -> Bool {
+        self.path == name || self.path.hasPrefix(name + ".") || self.ownFlag == "--" + name && Self.byPath[name] == nil
+    }
+}
+
+extension Setting.Scope {
+    fileprivate var summary: String {
+        switch self {
+        case .node: "each node"
+        case .controlPlane: "each control plane"
+        case .allControlPlanes: "all control planes alike"
+        case .cluster: "all nodes alike"
+        }
+    }
+}
