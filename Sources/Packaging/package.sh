@@ -28,6 +28,9 @@ for name in martlet mctl; do
     "$usr/bin/$name" --generate-completion-script fish > "$usr/share/fish/vendor_completions.d/$name.fish"
 done
 
+mkdir -p "$usr/share/martlet"
+"$usr/bin/martlet" config schema | jq . > "$usr/share/martlet/config.schema.json"
+
 # The licences of what is linked into the program. Shared libraries have theirs in their own packages.
 mkdir -p "$usr/share/doc/martlet"
 {

@@ -33,14 +33,10 @@ struct ClusterDecisionTests {
                 "--node-ip": "192.0.2.1", "--secure-port": "7443", "--token-ttl": "1h",
                 "--apiserver-cert-extra-sans": "a.example,192.0.2.9", "--audit-log-maxage": "3",
                 "--skip-phases": "addon/kube-proxy,mark-control-plane",
+                "--container-runtime-endpoint": "unix:///run/other.sock",
             ]
         )
-        #expect(
-            Set(file.ignored) == [
-                "InitConfiguration.nodeRegistration.criSocket", "InitConfiguration.bootstrapTokens[1].ttl",
-                "ClusterConfiguration.apiServer.extraArgs.profiling",
-            ]
-        )
+        #expect(file.ignored == ["InitConfiguration.bootstrapTokens[1].ttl"] && file.refused.isEmpty)
         #expect(try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .join).flags.isEmpty)
     }
 
