@@ -22,51 +22,51 @@ struct AddressSpeaker {
         return ["\(service)/\(slice.addressType)"]
     }
 
-    private let duty: BalancerDuty
+    private let context: BalancerContext
     private let slices: Informer<DiscoveryV1.EndpointSlice>
     private var eligible: Set<IPAddress> = []
     private var held: [IPAddress: (floating: FloatingAddress, renewedAt: Instant)] = [:]
     private var refusedUntil: [IPAddress: Instant] = [:]
 
-    init(_ duty: BalancerDuty) throws {
-        self.duty = duty
-        self.slices = try duty.informers.informer(indexes: [Self.byServiceAndFamily])
-        let name = duty.agent.nodeName
-        duty.informers.transform(InformerScope(DiscoveryV1.EndpointSlice.resource)) { message in
+    init(_ context: BalancerContext) throws {
+        self.context = context
+        self.slices = try context.informers.informer(indexes: [Self.byServiceAndFamily])
+        let name = context.agent.nodeName
+        context.informers.transform(InformerScope(DiscoveryV1.EndpointSlice.resource)) { message in
             var slice = DiscoveryV1.EndpointSlice(underlying: message)
             slice.endpoints.removeAll { $0.nodeName != name || $0.conditions.ready == false }
             slice.metadata.managedFields = []
             return slice.underlying
         }
         self.slices.onChange { old, new in
-            if old?.endpoints.isEmpty == false || new?.endpoints.isEmpty == false { duty.services.noteChange() }
+            if old?.endpoints.isEmpty == false || new?.endpoints.isEmpty == false { context.services.noteChange() }
         }
     }
 
     /// Returns when no Service has an address from the pool, or the task is cancelled. The addresses are given up.
     mutating func run() async {
         var failure: String?
-        while !Task.isCancelled, !self.duty.services.all.isEmpty {
+        while !Task.isCancelled, !self.context.services.all.isEmpty {
             do {
                 try await self.takePart()
             } catch {
                 if failure != "\(error)" { self.log("failed to use the node's link", error) }
                 failure = "\(error)"
-                try? await self.duty.agent.clock.sleep(for: Self.retryDelay)
+                try? await self.context.agent.clock.sleep(for: Self.retryDelay)
             }
         }
     }
 
     /// One life of the link.
     private mutating func takePart() async throws(SyscallError) {
-        let clock = self.duty.agent.clock
+        let clock = self.context.agent.clock
         let socket = try LinkSocket(on: self.link(), receiving: AddressClaims.etherType)
-        var election = AddressElection(node: self.duty.agent.nodeName)
+        var election = AddressElection(node: self.context.agent.nodeName)
         defer { self.carryOut(election.pass(eligible: [], heard: [], now: clock.steady()), by: socket) }
-        self.duty.services.noteChange()
+        self.context.services.noteChange()
         repeat {
-            if self.duty.services.takeChange() {
-                let services = self.duty.services.all
+            if self.context.services.takeChange() {
+                let services = self.context.services.all
                 if services.isEmpty { return }
                 self.eligible = Set(services.flatMap(self.addresses))
             }
@@ -84,7 +84,7 @@ struct AddressSpeaker {
 
     /// The addresses of a Service that this node may hold.
     private func addresses(of service: CoreV1.Service) -> [IPAddress] {
-        guard self.duty.node?.isExcludedFromLoadBalancers == false else { return [] }
+        guard self.context.node?.isExcludedFromLoadBalancers == false else { return [] }
         let addresses = service.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) }
         guard service.spec.externalTrafficPolicy == "Local" else { return addresses }
         return addresses.filter { address in
@@ -98,7 +98,7 @@ struct AddressSpeaker {
             // If this fails, the address goes at the end of its lifetime.
             try? former.floating.release()
             self.held[address] = nil
-            self.duty.agent.logger.info("released a load balancer's address", metadata: [LogKey.name: "\(address)"])
+            self.context.agent.logger.info("released a load balancer's address", metadata: [LogKey.name: "\(address)"])
         }
         // A frame that a busy link drops is a lost heartbeat; a link that is down shows in `receive`.
         for frame in outcome.heartbeat.frames {
@@ -106,7 +106,7 @@ struct AddressSpeaker {
         }
         // Looked up anew, since announcements name its hardware address.
         let link = outcome.held.count > self.held.count ? try? self.link() : nil
-        let now = self.duty.agent.clock.steady()
+        let now = self.context.agent.clock.steady()
         for (address, isAnnounced) in outcome.held {
             let former = self.held[address]
             guard former.map({ now - $0.renewedAt >= Self.renewalInterval }) ?? true else { continue }
@@ -116,7 +116,10 @@ struct AddressSpeaker {
                 if isAnnounced { try? floating.announce(by: socket) }
                 self.held[address] = (floating, now)
                 guard former == nil else { continue }
-                self.duty.agent.logger.info("holding a load balancer's address", metadata: [LogKey.name: "\(address)"])
+                self.context.agent.logger.info(
+                    "holding a load balancer's address",
+                    metadata: [LogKey.name: "\(address)"]
+                )
             } catch {
                 self.refusedUntil[address] = now + Self.refusalTime
                 self.log("failed to hold a load balancer's address", "\(address): \(error)")
@@ -125,7 +128,7 @@ struct AddressSpeaker {
     }
 
     private func link() throws(SyscallError) -> HostLinks.Link {
-        let address = self.duty.agent.nodeAddress
+        let address = self.context.agent.nodeAddress
         guard let link = try HostLinks().link(withAddress: address) else {
             throw SyscallError(call: "find the link of", object: address, errno: ErrorNumber.noEntry)
         }
@@ -133,6 +136,6 @@ struct AddressSpeaker {
     }
 
     private func log(_ message: Logger.Message, _ error: Any) {
-        self.duty.agent.logger.error(message, metadata: [LogKey.error: "\(error)"])
+        self.context.agent.logger.error(message, metadata: [LogKey.error: "\(error)"])
     }
 }

@@ -39,7 +39,7 @@ package struct BalancerAgent: Sendable {
                 group.addPart(source.rawValue) {
                     while true {
                         try Task.checkCancellation()
-                        await balanced.bell.wait()
+                        await balanced.wakeup.wait()
                         if !balanced.all.isEmpty { try await self.serve(balanced, seed: seed) }
                     }
                 }
@@ -52,22 +52,22 @@ package struct BalancerAgent: Sendable {
     /// Returns when the last of the Services is gone.
     private func serve(_ services: BalancedServices, seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        let duty = try BalancerDuty(agent: self, services: services, informers: informers)
-        let speaker = services.source == .pool ? try AddressSpeaker(duty) : nil
+        let context = try BalancerContext(agent: self, services: services, informers: informers)
+        let speaker = services.source == .pool ? try AddressSpeaker(context) : nil
         await withTaskGroup(of: Void.self) { group in
             group.addTask { try? await informers.run() }
             await informers.waitForSync()
-            if var speaker { await speaker.run() } else { await PortReporter(duty: duty).run() }
+            if var speaker { await speaker.run() } else { await PortReporter(context: context).run() }
             group.cancelAll()
         }
     }
 }
 
-/// The Services whose addresses have one source, and the news of anything that bears on them.
+/// The Services whose addresses have one source, and a signal for every change that affects them.
 final class BalancedServices: Sendable {
     let source: BalancerAddressSource
-    /// Rung by every change.
-    let bell = Doorbell()
+    /// Signalled by every change.
+    let wakeup = WakeupSignal()
     private let informer: Informer<CoreV1.Service>
     private let hasChanged = Atomic(false)
 
@@ -81,7 +81,7 @@ final class BalancedServices: Sendable {
 
     func noteChange() {
         self.hasChanged.store(true, ordering: .releasing)
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     /// Returns true if there was a change since the last call.
@@ -89,7 +89,7 @@ final class BalancedServices: Sendable {
 }
 
 /// The informers that run only while there are such Services.
-struct BalancerDuty: Sendable {
+struct BalancerContext: Sendable {
     let agent: BalancerAgent
     let services: BalancedServices
     let informers: SharedInformers

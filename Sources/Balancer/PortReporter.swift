@@ -11,14 +11,14 @@ struct PortReporter {
     private static let interval = Duration.seconds(5)
     private static let tables = ["tcp", "tcp6", "udp", "udp6"]
 
-    let duty: BalancerDuty
+    let context: BalancerContext
 
     /// Returns when no Service wants the nodes' addresses and the annotation is gone, or the task is cancelled.
     func run() async {
-        let agent = self.duty.agent
+        let agent = self.context.agent
         var usage = PortUsage()
         while !Task.isCancelled {
-            let wanted = Set(self.duty.services.all.flatMap(\.spec.ports).map(\.numberAndProtocol))
+            let wanted = Set(self.context.services.all.flatMap(\.spec.ports).map(\.numberAndProtocol))
             let listening = Self.tables.flatMap { name in
                 PortUsage.listeners(in: Files.line("/proc/net/\(name)") ?? "", isTCP: name.hasPrefix("tcp"))
             }
@@ -28,18 +28,18 @@ struct PortReporter {
             } catch {
                 agent.logger.debug("failed to report the node's ports", metadata: [LogKey.error: "\(error)"])
             }
-            await self.duty.services.bell.wait(orTickEvery: Self.interval, on: agent.clock)
+            await self.context.services.wakeup.wait(orTickEvery: Self.interval, on: agent.clock)
         }
     }
 
     private func report(_ ports: [String: Bool]) async throws {
         // An empty answer is the last, and must not rely on a cache that lacks the one before.
-        guard var node = self.duty.node, node.balancerPorts != ports || ports.isEmpty else { return }
+        guard var node = self.context.node, node.balancerPorts != ports || ports.isEmpty else { return }
         node.balancerPorts = ports
         let key = CoreV1.Node.balancerPortsAnnotation
         let value = node.metadata.annotations[key].map(JSONValue.string) ?? .null
         let patch: JSONValue = ["metadata": ["annotations": [key: value]]]
-        try await self.duty.agent.client
+        try await self.context.agent.client
             .patch(CoreV1.Node.self, name: node.metadata.name, patchType: .merge, bytes: patch.encoded)
     }
 }

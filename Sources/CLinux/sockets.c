@@ -131,7 +131,7 @@ static int connect_loopback(void *argument) {
 }
 
 /* What a thread of its own does in a network namespace. */
-struct errand {
+struct namespace_call {
     const char *network_namespace;
     int (*run)(void *argument);
     void *argument;
@@ -139,28 +139,28 @@ struct errand {
 };
 
 static void *run_in_namespace(void *argument) {
-    struct errand *errand = argument;
-    int handle = open(errand->network_namespace, O_RDONLY | O_CLOEXEC);
+    struct namespace_call *call = argument;
+    int handle = open(call->network_namespace, O_RDONLY | O_CLOEXEC);
     if (handle < 0) {
-        errand->result = -errno;
+        call->result = -errno;
         return NULL;
     }
     if (setns(handle, CLONE_NEWNET) != 0) {
-        errand->result = close_with(handle);
+        call->result = close_with(handle);
         return NULL;
     }
     close(handle);
-    errand->result = errand->run(errand->argument);
+    call->result = call->run(call->argument);
     return NULL;
 }
 
 static int in_namespace(const char *network_namespace, int (*run)(void *), void *argument) {
-    struct errand errand = {.network_namespace = network_namespace, .run = run, .argument = argument};
+    struct namespace_call call = {.network_namespace = network_namespace, .run = run, .argument = argument};
     pthread_t thread;
-    int error = pthread_create(&thread, NULL, run_in_namespace, &errand);
+    int error = pthread_create(&thread, NULL, run_in_namespace, &call);
     if (error != 0) return -error;
     pthread_join(thread, NULL);
-    return errand.result;
+    return call.result;
 }
 
 int martlet_connect_loopback(const char *network_namespace, int is_ipv6, uint16_t port, int timeout_seconds) {

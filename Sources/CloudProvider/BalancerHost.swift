@@ -14,7 +14,7 @@ struct BalancerHost: Sendable {
     /// A running proxy.
     private struct Listener {
         /// Ends with the proxy.
-        let news: AsyncStream<String?>
+        let statuses: AsyncStream<String?>
         let stop: AsyncStream<Void>.Continuation
     }
 
@@ -64,7 +64,7 @@ struct BalancerHost: Sendable {
                 for frontend in Self.frontends(of: plans)
                 where held.listeners[frontend] == nil && problems[frontend.name] == nil {
                     let listener = self.listen(at: frontend, in: &group)
-                    if case .some(.some(let problem)) = await listener.news.first(where: { _ in true }) {
+                    if case .some(.some(let problem)) = await listener.statuses.first(where: { _ in true }) {
                         problems[frontend.name] = problem
                     } else {
                         held.listeners[frontend] = listener
@@ -101,7 +101,7 @@ struct BalancerHost: Sendable {
         let wanted = Set(Self.frontends(of: plans))
         for (frontend, listener) in held.listeners where !wanted.contains(frontend) {
             listener.stop.finish()
-            for await _ in listener.news {}
+            for await _ in listener.statuses {}
             held.listeners[frontend] = nil
         }
     }
@@ -133,9 +133,9 @@ struct BalancerHost: Sendable {
         return problems
     }
 
-    /// Starts a proxy. Its first news is nil once it listens, or the reason why it cannot.
+    /// Starts a proxy. Its first status is nil once it listens, or the reason why it cannot.
     private func listen(at frontend: BalancerTable.Frontend, in group: inout DiscardingTaskGroup) -> Listener {
-        let (news, tell) = AsyncStream.makeStream(of: String?.self)
+        let (statuses, tell) = AsyncStream.makeStream(of: String?.self)
         let (stopped, stop) = AsyncStream.makeStream(of: Void.self)
         let relay = TCPRelay(logger: self.logger) { [table] client in table.targets(of: frontend, for: client) }
         group.addTask {
@@ -153,6 +153,6 @@ struct BalancerHost: Sendable {
             }
             tell.finish()
         }
-        return Listener(news: news, stop: stop)
+        return Listener(statuses: statuses, stop: stop)
     }
 }

@@ -27,7 +27,7 @@ package struct ControllerManager: Sendable {
         package var features = FeatureGates()
         /// Controllers that run beside those that Kubernetes starts by default.
         package var additionalControllers: [any Controller] = []
-        /// Wait to be the only one; nil where there is no other: the name of this process among its like.
+        /// The identity of this process in the leader election, or nil to run without an election.
         package var leaderElectionIdentity: String?
         /// The wall clock.
         package var clock: any WallClock

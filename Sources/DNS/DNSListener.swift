@@ -89,7 +89,7 @@ struct DNSListener: Sendable {
                     switch self.responder.respond(to: &exchange, now: start) {
                     case .ignored: return
                     case .answered: self.responder.didAnswer(1, since: start)
-                    case .pending(let errand): await self.responder.complete(&exchange, by: errand)
+                    case .pending(let work): await self.responder.complete(&exchange, by: work)
                     }
                     try await outbound.write(StreamFrames.frame(exchange.reply.bytes))
                 }

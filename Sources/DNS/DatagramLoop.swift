@@ -8,7 +8,7 @@ internal import NIOPosix
 struct DatagramLoop: Sendable {
     private struct PendingQuery: Sendable {
         var exchange: DNSExchange
-        let errand: NameService.Errand
+        let work: NameService.PendingWork
         let socket: UDPSocket
         let peer: UDPSocket.Endpoint
     }
@@ -37,7 +37,7 @@ struct DatagramLoop: Sendable {
             for await query in pending {
                 group.addTask {
                     var query = query
-                    await self.responder.complete(&query.exchange, by: query.errand)
+                    await self.responder.complete(&query.exchange, by: query.work)
                     query.socket.send(query.exchange.reply.bytes, to: query.peer)
                 }
             }
@@ -70,8 +70,8 @@ struct DatagramLoop: Sendable {
                     case .answered:
                         batch.reply(at: index, with: exchange.reply.bytes)
                         answered += 1
-                    case .pending(let errand):
-                        pending.yield(PendingQuery(exchange: exchange, errand: errand, socket: socket, peer: peer))
+                    case .pending(let work):
+                        pending.yield(PendingQuery(exchange: exchange, work: work, socket: socket, peer: peer))
                     }
                 }
                 batch.sendReplies(by: socket)

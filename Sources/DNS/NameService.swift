@@ -18,11 +18,11 @@ struct NameService: Sendable {
         case answered
         /// There is none.
         case ignored
-        case pending(Errand)
+        case pending(PendingWork)
     }
 
     /// The work that is left for a reply.
-    enum Errand: Equatable, Sendable {
+    enum PendingWork: Equatable, Sendable {
         case forward(UpstreamQuestion, Corefile.Route)
         /// Answer with the records of another name: after a CNAME record of this TTL, or with nil as the name's own.
         case follow(WireName, aliasSeconds: UInt32?)

@@ -24,7 +24,7 @@ final class QueryResponder: Sendable {
         self.waiting = ClientQuota(countMax: waitingMax)
     }
 
-    /// Writes the reply, or returns the errand for it, with which `complete` must then be called.
+    /// Writes the reply, or returns the pending work for it, with which `complete` must then be called.
     func respond(to exchange: inout DNSExchange, now: Instant) -> NameService.Outcome {
         self.service.withLock { service in
             var outcome = service.respond(to: &exchange, now: now)
@@ -39,9 +39,9 @@ final class QueryResponder: Sendable {
     }
 
     /// Writes the reply that `respond` has left pending.
-    func complete(_ exchange: inout DNSExchange, by errand: NameService.Errand) async {
+    func complete(_ exchange: inout DNSExchange, by work: NameService.PendingWork) async {
         let start = self.clock.steady()
-        await self.run(errand, for: &exchange, aliases: 0)
+        await self.run(work, for: &exchange, aliases: 0)
         self.waiting.release(exchange.client)
         self.service.withLock { service in
             service.metrics.count(exchange)
@@ -64,9 +64,9 @@ final class QueryResponder: Sendable {
         return true
     }
 
-    private func run(_ errand: NameService.Errand, for exchange: inout DNSExchange, aliases: Int) async {
+    private func run(_ work: NameService.PendingWork, for exchange: inout DNSExchange, aliases: Int) async {
         let answer =
-            switch errand {
+            switch work {
             case .forward(let question, let route):
                 await self.answer(to: question, by: route)
             case .follow(let name, let seconds):
@@ -114,7 +114,7 @@ final class QueryResponder: Sendable {
         var inner = DNSExchange(overTCP: true)
         inner.query.bytes = UpstreamQuestion(name: name, type: query.type).query(id: 0)
         let outcome = self.service.withLock { $0.respond(to: &inner, now: self.clock.steady()) }
-        if case .pending(let errand) = outcome { await self.run(errand, for: &inner, aliases: aliases) }
+        if case .pending(let work) = outcome { await self.run(work, for: &inner, aliases: aliases) }
         guard var message = try? DNSMessage(bytes: inner.reply.bytes), let target = message.questions.first?.name,
             let question = (try? DNSMessage(bytes: query.bytes))?.questions.first
         else { return nil }

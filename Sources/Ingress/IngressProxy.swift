@@ -45,17 +45,17 @@ package struct IngressProxy: Sendable {
             fieldSelector: "metadata.name=\(key.name)"
         )
         // The binding that gives a node the keys also tells it to serve, so that the two cannot disagree.
-        let bell = Doorbell()
+        let wakeup = WakeupSignal()
         let isChosen = Mutex<Bool?>(nil)
         bindings.onChange { _, new in
             // A binding that somebody has deleted is about to be restored.
             guard let new else { return }
             let names = ["system:nodes", "system:node:\(self.nodeName)"]
             isChosen.withLock { $0 = new.subjects.contains { names.contains($0.name) } }
-            bell.ring()
+            wakeup.signal()
         }
         let phase: @Sendable () -> Bool? = { isChosen.withLock { $0 } }
-        try await informers.run(bell: bell, phase: phase) { isChosen in
+        try await informers.run(wakeup: wakeup, phase: phase) { isChosen in
             guard let isChosen else { return }
             guard isChosen else { return try await self.process.stop() }
             try await self.follow(seed: seed)
@@ -66,15 +66,15 @@ package struct IngressProxy: Sendable {
     private func follow(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let head = try informers.tableHead()
-        let (phaseBell, bell) = (Doorbell(), Doorbell())
+        let (phaseWakeup, wakeup) = (WakeupSignal(), WakeupSignal())
         head.onChange { _, new in
             // A head that somebody has deleted is about to be published again.
             guard new != nil else { return }
-            phaseBell.ring()
-            bell.ring()
+            phaseWakeup.signal()
+            wakeup.signal()
         }
         let isWanted: @Sendable () -> Bool = { head.get(PublishedTable.head)?.data.isEmpty == false }
-        try await informers.run(bell: phaseBell, phase: isWanted) { isWanted in
+        try await informers.run(wakeup: phaseWakeup, phase: isWanted) { isWanted in
             guard isWanted else { return try await self.process.stop() }
             let (client, clock) = (self.client, self.clock)
             let events = EventRecorder(
@@ -87,7 +87,7 @@ package struct IngressProxy: Sendable {
             let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { await events.run() }
-                try await self.serve(head, informers: slices, bell: bell, events: events)
+                try await self.serve(head, informers: slices, wakeup: wakeup, events: events)
             }
         }
     }
@@ -95,11 +95,11 @@ package struct IngressProxy: Sendable {
     private func serve(
         _ head: Informer<CoreV1.Secret>,
         informers: SharedInformers,
-        bell: Doorbell,
+        wakeup: WakeupSignal,
         events: EventRecorder
     ) async throws {
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [.slicesByService])
-        slices.onChange { _, _ in bell.ring() }
+        slices.onChange { _, _ in wakeup.signal() }
         var driver = HAProxyDriver(process: self.process, clock: self.clock)
         var published: (version: String, table: RoutingTable)?
         var reported: [String] = []
@@ -136,7 +136,7 @@ package struct IngressProxy: Sendable {
             problems += driver.omissions
             for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
             reported = problems
-            await bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+            await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
         })
     }
 

@@ -17,9 +17,9 @@ extension SharedInformers {
 
     /// Runs the informers, and `body` for the phase that their caches stand for. When the phase changes, `body` is
     /// cancelled and run for the next; once it has returned nothing wakes up until then.
-    /// - Parameter bell: rung by the informers' handlers.
+    /// - Parameter wakeup: signalled by the informers' handlers.
     func run<Phase: Equatable & Sendable>(
-        bell: Doorbell,
+        wakeup: WakeupSignal,
         phase: @escaping @Sendable () -> Phase,
         _ body: @escaping @Sendable (Phase) async throws -> Void
     ) async throws {
@@ -31,7 +31,7 @@ extension SharedInformers {
                     return false
                 }
                 group.addTask {
-                    while !Task.isCancelled, phase() == current { await bell.wait() }
+                    while !Task.isCancelled, phase() == current { await wakeup.wait() }
                     return true
                 }
                 for try await isOver in group where isOver { break }

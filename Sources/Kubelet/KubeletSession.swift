@@ -198,7 +198,7 @@ final class KubeletSession: Sendable {
                 await ShutdownManager(
                     context: self.context,
                     shutdown: self.shutdown,
-                    news: self.tools.news,
+                    statusWakeup: self.tools.statusWakeup,
                     pods: self.pods,
                     source: source
                 ).run()
@@ -257,7 +257,7 @@ final class KubeletSession: Sendable {
             context: self.context,
             pressure: self.pressure,
             shutdown: self.shutdown,
-            news: self.tools.news,
+            statusWakeup: self.tools.statusWakeup,
             resources: self.tools.resources,
             machine: self.machine,
             runtimeVersion: self.runtimeVersion,
@@ -266,8 +266,8 @@ final class KubeletSession: Sendable {
             port: port
         )
         // Who calls the node silent is answered at once.
-        cluster.api.nodeInformer.onChange { [news = self.tools.news] _, node in
-            if node?.status.conditions.contains(where: { $0.status == "Unknown" }) ?? false { news.ring() }
+        cluster.api.nodeInformer.onChange { [statusWakeup = self.tools.statusWakeup] _, node in
+            if node?.status.conditions.contains(where: { $0.status == "Unknown" }) ?? false { statusWakeup.signal() }
         }
         if let credentials = cluster.credentials {
             group.addPart("certificate manager") { await credentials.run() }

@@ -168,8 +168,8 @@ package enum Netlink {
         let number = socket(AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), family.rawValue)
         guard number >= 0 else { throw SyscallError(call: "socket", object: "netlink", errno: errno) }
         // The kernel answers while it is asked. A lost answer must not block for ever.
-        var patience = timeval(tv_sec: 1, tv_usec: 0)
-        setsockopt(number, SOL_SOCKET, SO_RCVTIMEO, &patience, socklen_t(MemoryLayout<timeval>.size))
+        var timeout = timeval(tv_sec: 1, tv_usec: 0)
+        setsockopt(number, SOL_SOCKET, SO_RCVTIMEO, &timeout, socklen_t(MemoryLayout<timeval>.size))
         return Descriptor(takingOwnership: number)
     }
 

@@ -42,7 +42,7 @@ extension LocalVolumeDriver {
         let source = try self.source(request.volumeContentSource)
         let size = try Self.size(request.capacityRange) ?? (source == nil ? Self.defaultBytes : nil)
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: source != nil) {
-            try self.shelf.create(item, sizeBytes: size, from: source)
+            try self.store.create(item, sizeBytes: size, from: source)
         }
         return CSI.CreateVolumeResponse {
             $0.volume.volumeId = item.id
@@ -56,7 +56,7 @@ extension LocalVolumeDriver {
         let (item, source) = (try self.item(.snapshot, request.name), try self.item(.volume, request.sourceVolumeId))
         try Self.check(parameters: request.parameters)
         let record = try await self.operations.run(writing: item, reading: source, isLengthy: true) {
-            try self.shelf.create(item, sizeBytes: nil, from: source)
+            try self.store.create(item, sizeBytes: nil, from: source)
         }
         let created = Instant(nanosecondsSinceEpoch: record.created)
         return CSI.CreateSnapshotResponse {
@@ -74,12 +74,12 @@ extension LocalVolumeDriver {
         guard let size = try Self.size(request.capacityRange) else {
             throw GRPCStatus(.invalidArgument, "capacity range missing in request")
         }
-        let record = try await self.operations.run(writing: item) { try self.shelf.expand(item, toBytes: size) }
+        let record = try await self.operations.run(writing: item) { try self.store.expand(item, toBytes: size) }
         return CSI.ControllerExpandVolumeResponse { $0.capacityBytes = record.sizeBytes }
     }
 
-    func delete(_ item: ShelfItem) async throws {
-        try await self.operations.run(writing: item, isLengthy: true) { try self.shelf.delete(item) }
+    func delete(_ item: VolumeStoreItem) async throws {
+        try await self.operations.run(writing: item, isLengthy: true) { try self.store.delete(item) }
     }
 
     private func validate(
@@ -95,7 +95,7 @@ extension LocalVolumeDriver {
         return CSI.ValidateVolumeCapabilitiesResponse { $0.confirmed.volumeCapabilities = request.volumeCapabilities }
     }
 
-    private func source(_ source: CSI.VolumeContentSource) throws -> ShelfItem? {
+    private func source(_ source: CSI.VolumeContentSource) throws -> VolumeStoreItem? {
         if !source.snapshot.snapshotId.isEmpty { return try self.item(.snapshot, source.snapshot.snapshotId) }
         return source.volume.volumeId.isEmpty ? nil : try self.item(.volume, source.volume.volumeId)
     }

@@ -23,12 +23,12 @@ extension LocalVolumeDriver {
         router.register(Service.nodePublishVolume) { request, _ in
             let (item, target) = (try self.item(.volume, request.volumeId), try Self.path(request.targetPath))
             let flags = try request.volumeCapability.mountFlags().union(request.readonly ? .readOnly : [])
-            try await self.operations.run(reading: item) { try self.shelf.publish(item, at: target, flags: flags) }
+            try await self.operations.run(reading: item) { try self.store.publish(item, at: target, flags: flags) }
             return CSI.NodePublishVolumeResponse()
         }
         router.register(Service.nodeUnpublishVolume) { request, _ in
             let target = try Self.path(request.targetPath)
-            try await self.operations.run { try self.shelf.unpublish(at: target) }
+            try await self.operations.run { try self.store.unpublish(at: target) }
             return CSI.NodeUnpublishVolumeResponse()
         }
         router.register(Service.nodeGetVolumeStats) { request, _ in try await self.usage(request) }
@@ -39,7 +39,7 @@ extension LocalVolumeDriver {
         let item = try self.item(.volume, request.volumeId)
         let disk = try await self.operations.run {
             _ = try item.requiredRecord()
-            return try self.shelf.system.usage(ofFileSystemAt: item.data)
+            return try self.store.system.usage(ofFileSystemAt: item.data)
         }
         let rows: [(CSI.VolumeUsage.Unit, UInt64, UInt64)] = [
             (.bytes, disk.capacityBytes, disk.availableBytes), (.inodes, disk.inodes, disk.inodesFree),

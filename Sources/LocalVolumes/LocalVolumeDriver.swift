@@ -27,7 +27,7 @@ package final class LocalVolumeDriver: Sendable {
     }
 
     let configuration: Configuration
-    let operations = ShelfOperations()
+    let operations = VolumeOperations()
     private let clock: any WallClock
     private let logger: Logger
     private let isStopping = Atomic(false)
@@ -56,16 +56,16 @@ package final class LocalVolumeDriver: Sendable {
         }
     }
 
-    var shelf: VolumeShelf {
-        VolumeShelf(root: self.configuration.directory, system: LinuxSystemCalls(), clock: self.clock) {
+    var store: VolumeStore {
+        VolumeStore(root: self.configuration.directory, system: LinuxSystemCalls(), clock: self.clock) {
             self.isStopping.load(ordering: .relaxed)
         }
     }
 
     var topology: CSI.Topology { CSI.Topology { $0.segments = [CSI.LocalDriver.nodeKey: self.configuration.nodeName] } }
 
-    func item(_ kind: ShelfItem.Kind, _ id: String) throws -> ShelfItem {
-        try ShelfItem(kind, id: id, root: self.configuration.directory)
+    func item(_ kind: VolumeStoreItem.Kind, _ id: String) throws -> VolumeStoreItem {
+        try VolumeStoreItem(kind, id: id, root: self.configuration.directory)
     }
 
     private func serveRegistration(on router: GRPCRouter) {

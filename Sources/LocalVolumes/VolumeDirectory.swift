@@ -48,13 +48,13 @@ package struct VolumeDirectory: Sendable {
         let items = try names.map { try Self.item($0, in: self.staging) }
         try self.discardStaged()
         try Files.makeRestricted(self.root)
-        var projects: [ShelfItem: UInt32] = [:]
+        var projects: [VolumeStoreItem: UInt32] = [:]
         let quota = ProjectQuota(directory: self.root)
         for item in items {
             try Files.makeDirectories(item.data, mode: 0o700)
             guard let quota, item.kind == .volume else { continue }
             // Only an empty directory passes its project on to all of its files.
-            let project = try VolumeShelf.freeProject(quota)
+            let project = try VolumeStore.freeProject(quota)
             try quota.assign(item.data, to: project)
             projects[item] = project
         }
@@ -85,8 +85,8 @@ package struct VolumeDirectory: Sendable {
     /// Removes what `stage` has written and `adopt` has not taken.
     package func discardStaged() throws { try Files.removeTree(self.staging) }
 
-    private static func item(_ name: String, in root: String) throws -> ShelfItem {
-        guard Self.isSnapshot(name) else { return try ShelfItem(.volume, id: name, root: root) }
-        return try ShelfItem(.snapshot, id: String(name.dropFirst(Self.snapshots.count + 1)), root: root)
+    private static func item(_ name: String, in root: String) throws -> VolumeStoreItem {
+        guard Self.isSnapshot(name) else { return try VolumeStoreItem(.volume, id: name, root: root) }
+        return try VolumeStoreItem(.snapshot, id: String(name.dropFirst(Self.snapshots.count + 1)), root: root)
     }
 }

@@ -34,7 +34,7 @@ final class HealthCheckServers: Sendable {
     private let logger: Logger
     private let clock: any WallClock
     private let state = Mutex(State())
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     init(host: String, clock: any WallClock, logger: Logger, isProxyHealthy: @escaping @Sendable () -> Bool) {
         self.host = host
@@ -51,7 +51,7 @@ final class HealthCheckServers: Sendable {
             return state.ends.filter { checks[$0.key] == nil }.map(\.value)
         }
         for end in ends { end.finish() }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     /// Serves until cancelled.
@@ -61,7 +61,7 @@ final class HealthCheckServers: Sendable {
                 for (port, end) in self.takeUnserved() {
                     group.addTask { await self.serve(port, until: end) }
                 }
-                await self.bell.wait()
+                await self.wakeup.wait()
             }
         }
     }
@@ -90,7 +90,7 @@ final class HealthCheckServers: Sendable {
         }
         self.state.withLock { $0.ends[port] = nil }
         // It may be wanted again by now.
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     /// Answers by the request's path until cancelled, and waits for a port that is in use.

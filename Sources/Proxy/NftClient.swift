@@ -4,7 +4,7 @@ internal import Core
 package struct NftClient: Sendable {
     private let program: Program
     /// The time after which `nft` is killed: one that hangs would hold up all tables of the process for good.
-    private var patience = Duration.seconds(120)
+    private var timeout = Duration.seconds(120)
 
     /// Finds `nft`.
     package init() throws {
@@ -15,9 +15,9 @@ package struct NftClient: Sendable {
     }
 
     /// Another program stands in for `nft`.
-    init(_ program: Program, patience: Duration) {
+    init(_ program: Program, timeout: Duration) {
         self.program = program
-        self.patience = patience
+        self.timeout = timeout
     }
 
     /// Runs a script: all of it takes effect, or nothing.
@@ -25,8 +25,8 @@ package struct NftClient: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await self.program.run(["-f", "-"], input: script) }
             group.addTask {
-                try await SystemWallClock().sleep(for: self.patience)
-                throw ProxyError(.programFailed, "nft: no answer within \(self.patience)")
+                try await SystemWallClock().sleep(for: self.timeout)
+                throw ProxyError(.programFailed, "nft: no answer within \(self.timeout)")
             }
             defer { group.cancelAll() }
             try await group.next()

@@ -3,7 +3,7 @@ internal import Core
 /// The proxy's health and metrics, in kube-proxy's terms. Pure.
 struct ProxyStatus: Sendable {
     /// The time that a change may wait for the kernel before the proxy is unhealthy.
-    private static let patience = Duration.seconds(60)
+    private static let syncTimeout = Duration.seconds(60)
     private static let bounds = (0..<15).map { 0.001 * Double(1 << $0) }
 
     /// The changes to objects of one kind.
@@ -50,7 +50,7 @@ struct ProxyStatus: Sendable {
     }
 
     func isHealthy(at steady: Instant) -> Bool {
-        self.waitingSince.map { steady - $0 < Self.patience } ?? true
+        self.waitingSince.map { steady - $0 < Self.syncTimeout } ?? true
     }
 
     /// The answer of the health port; only `/healthz`, not `/livez`, fails for a node that is being deleted.

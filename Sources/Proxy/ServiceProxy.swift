@@ -44,7 +44,7 @@ package final class ServiceProxy: Sendable {
     private let seed: UInt64
     private let logger: Logger
     private let state = Mutex(State())
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     /// A proxy that watches through `client`.
     package init(
@@ -146,7 +146,7 @@ package final class ServiceProxy: Sendable {
             change(&state)
             state.status.didQueue(now: self.clock.now(), steady: self.clock.steady())
         }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     private func keep(_ sources: Sources, nft: NftClient, servers: HealthCheckServers) async throws {
@@ -163,7 +163,7 @@ package final class ServiceProxy: Sendable {
                 try self.check(&kept)
                 retryDelay = Self.retryDelay.first
                 if kept.kernel.isKnown, kept.maps != nil {
-                    await self.bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                    await self.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }
             } catch {
                 try Task.checkCancellation()

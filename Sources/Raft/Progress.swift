@@ -72,7 +72,7 @@ struct Progress: Sendable {
     /// Takes an acceptance; false when it tells nothing new.
     mutating func didAccept(_ index: LogIndex) -> Bool {
         while let first = self.inFlight.first, first.lastIndex <= index { self.forgetFirst() }
-        let isNews = index > self.matchIndex
+        let hasAdvanced = index > self.matchIndex
         self.matchIndex = max(self.matchIndex, index)
         self.nextIndex = max(self.nextIndex, index.next)
         switch self.mode {
@@ -83,7 +83,7 @@ struct Progress: Sendable {
         case .replicating:
             break
         }
-        return isNews
+        return hasAdvanced
     }
 
     /// Takes a rejection; it may answer a message that does not matter any more.

@@ -16,7 +16,7 @@ struct RuntimeRecovery: Sendable {
     let sandboxes: SandboxManager
 
     /// The timeout for reconnecting to existing shims at startup.
-    private static let recoveryPatience = Duration.seconds(2)
+    private static let recoveryTimeout = Duration.seconds(2)
     /// The interval for cleaning up the leftovers of failed operations.
     private static let cleaningInterval = Duration.seconds(3600)
 
@@ -60,7 +60,7 @@ struct RuntimeRecovery: Sendable {
         }
         await withTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in answers {} }
-            group.addTask { try? await self.context.clock.sleep(for: Self.recoveryPatience) }
+            group.addTask { try? await self.context.clock.sleep(for: Self.recoveryTimeout) }
             await group.next()
             group.cancelAll()
         }

@@ -15,7 +15,7 @@ package final class Scheduler: Sendable {
         package var client: KubernetesClient
         /// Profiles and extenders.
         package var settings = SchedulerSettings()
-        /// Wait to be the only one; nil where there is no other: the name of this process among its like.
+        /// The identity of this process in the leader election, or nil to run without an election.
         package var leaderElectionIdentity: String?
         /// The time source.
         package var clock: any WallClock
@@ -45,7 +45,7 @@ package final class Scheduler: Sendable {
     private let informers: SharedInformers
     /// By the names of the profiles, under which events are reported.
     private let recorders: [String: EventRecorder]
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
     private let machine: Mutex<SchedulerMachine>
 
     /// A scheduler; nothing runs yet.
@@ -205,7 +205,7 @@ package final class Scheduler: Sendable {
     private func update(_ input: @Sendable (inout SchedulerMachine, _ now: Instant) -> Void) {
         let now = self.configuration.clock.steady()
         self.machine.withLock { input(&$0, now) }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     // MARK: Deciding
@@ -217,8 +217,8 @@ package final class Scheduler: Sendable {
             while !Task.isCancelled {
                 let now = self.configuration.clock.steady()
                 switch self.machine.withLock({ $0.step(now: now) }) {
-                case .wait(let until): await self.bell.wait(atMost: until - now, on: self.configuration.clock)
-                case .idle: await self.bell.wait()
+                case .wait(let until): await self.wakeup.wait(atMost: until - now, on: self.configuration.clock)
+                case .idle: await self.wakeup.wait()
                 case let step:
                     group.addTask { await self.carryOut(step, extenders) }
                     if steps < Self.stepsMax { steps += 1 } else { await group.next() }
@@ -378,7 +378,7 @@ package final class Scheduler: Sendable {
         )
     }
 
-    /// Tells the pod's owner why it waits: as an event, and in its status when that is news.
+    /// Tells the pod's owner why it waits: as an event, and in its status when the reason has changed.
     /// - Parameter nominatedNode: where room is being made for it, empty where nowhere any more; nil: as before.
     private func report(
         _ pod: ScheduledPod,

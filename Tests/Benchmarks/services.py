@@ -3,7 +3,7 @@ import http.client, ipaddress, json, os, signal, socket, ssl, statistics, struct
 from concurrent.futures import ThreadPoolExecutor
 
 QUICK = bool(os.environ.get("QUICK"))
-PATIENCE = int(os.environ.get("PATIENCE", 120 if QUICK else 600))
+SYNC_TIMEOUT = int(os.environ.get("SYNC_TIMEOUT", 120 if QUICK else 600))
 SERVICES = "/api/v1/namespaces/default/services"
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
 
@@ -40,7 +40,7 @@ def endpoint_slice(number, addresses):
 
 
 def wait(condition, pause):
-    deadline = time.monotonic() + PATIENCE
+    deadline = time.monotonic() + SYNC_TIMEOUT
     while time.monotonic() < deadline:
         try:
             if condition():
@@ -133,7 +133,7 @@ def measure(count, log, name, command):
             f"{first * 1e6:10.1f} µs {memory:5} MiB",
         )
     except TimeoutError:
-        sys.exit(f"{name:20} {count:9} not programmed within {PATIENCE} s")
+        sys.exit(f"{name:20} {count:9} not programmed within {SYNC_TIMEOUT} s")
     finally:
         os.killpg(proxy.pid, signal.SIGKILL)
         proxy.wait()

@@ -12,7 +12,7 @@ final class PretendKubelets: Sendable {
     private let informers: SharedInformers
     private let changed = Mutex<[CoreV1.Pod]>([])
     private let addresses = Mutex(1)
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     init(client: KubernetesClient, nodes: [String], logger: Logger) {
         self.client = client
@@ -21,7 +21,7 @@ final class PretendKubelets: Sendable {
         self.informers.onChange(InformerScope(CoreV1.Pod.resource)) { [unowned self] change in
             guard let pod = change.new.map(CoreV1.Pod.init(underlying:)), !pod.spec.nodeName.isEmpty else { return }
             self.changed.withLock { $0.append(pod) }
-            self.bell.ring()
+            self.wakeup.signal()
         }
     }
 
@@ -31,7 +31,7 @@ final class PretendKubelets: Sendable {
             group.addTask { try await self.informers.run() }
             group.addTask {
                 while !Task.isCancelled {
-                    await self.bell.wait()
+                    await self.wakeup.wait()
                     let pods = self.changed.withLock { pods in
                         defer { pods = [] }
                         return pods

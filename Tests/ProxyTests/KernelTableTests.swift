@@ -68,7 +68,7 @@ import Testing
         try "#!/bin/sh\nkill -STOP $$\n".write(toFile: path, atomically: true, encoding: .utf8)
         defer { unlink(path) }
         chmod(path, 0o700)
-        let nft = NftClient(Program(path: path), patience: .milliseconds(50))
+        let nft = NftClient(Program(path: path), timeout: .milliseconds(50))
         let error = await #expect(throws: ProxyError.self) { try await nft.apply("") }
         #expect(error?.message.hasPrefix("nft: no answer") == true)
     }

@@ -119,7 +119,7 @@ struct NftKernelTests {
             probe host \(node) 30081; probe p3 \(node) 30081
             probe out \(node) 30082; probe host \(node) 30082; probe p2 \(net.balancer) 80
             ip netns exec out python3 $work/probe.py \(node) 30082 source
-            export PATIENCE=0.3
+            export CLIENT_TIMEOUT=0.3
             probe out \(node) 30081; probe host \(net.service(9)) 80; probe out \(net.balancer) 80
             """
         )
@@ -181,7 +181,7 @@ struct NftKernelTests {
         while len(sockets) < 32 and not seen & {"lost", "refused"}:
             kind = socket.SOCK_DGRAM if mode == "udp" else socket.SOCK_STREAM
             client = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, kind)
-            sockets.append(client); client.settimeout(float(os.environ.get("PATIENCE", 20)))
+            sockets.append(client); client.settimeout(float(os.environ.get("CLIENT_TIMEOUT", 20)))
             try:
                 client.connect((host, int(port)))
                 if mode == "udp": client.send(b"?")

@@ -67,7 +67,7 @@ import Transport
                 digest,
                 size: size ?? Int64(blob.bytes.count),
                 path: path,
-                patience: .milliseconds(blob.stalls ? 100 : 60_000),
+                idleTimeout: .milliseconds(blob.stalls ? 100 : 60_000),
                 clock: SystemWallClock()
             ).run()
             #expect(found == digest)

@@ -27,7 +27,7 @@ import Testing
         try Files.makeFIFO(path)
         defer { try? Files.remove(path) }
         let output = CollectedOutput()
-        let pump = try OutputPump(path: path, patience: .milliseconds(20), clock: SystemWallClock()) {
+        let pump = try OutputPump(path: path, idleTimeout: .milliseconds(20), clock: SystemWallClock()) {
             output.append($0)
         }
         // As a descendant has it that stays.
@@ -38,7 +38,7 @@ import Testing
         let held = try self.holdUpLoops()
         try writer.writeAll(Array(" last".utf8))
         async let windingDown: Void = pump.windDown()
-        // Ten times its patience.
+        // Ten times its idle timeout.
         try await ContinuousClock().sleep(for: .milliseconds(200))
         try held.gate.writeAll([UInt8](repeating: 0, count: held.loops))
         await windingDown

@@ -81,7 +81,7 @@ struct SchedulingQueueTests {
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
     }
 
-    @Test func statusAloneIsNoNews() {
+    @Test func aStatusChangeAloneIsIgnored() {
         var queue = SchedulingQueue()
         queue.set(self.pod("a"), now: self.start)
         _ = queue.next(now: self.start)

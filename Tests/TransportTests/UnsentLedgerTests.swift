@@ -27,7 +27,7 @@ import Testing
         var ledger = self.ledger
         #expect(ledger.update(self.ids[0], bytes: 101, hasSent: false) == true)
         #expect(ledger.tick().isTooMuch)
-        Self.tick(&ledger, times: PeerPatience.ticks - 1)
+        Self.tick(&ledger, times: StallTimeout.ticks - 1)
         let last = ledger.tick()
         #expect(last.dropped == [self.ids[0]] && !last.isTooMuch)
         #expect(ledger.bytes == 0)
@@ -37,7 +37,7 @@ import Testing
         var ledger = self.ledger
         for _ in 0..<10 {
             ledger.update(self.ids[0], bytes: 140, hasSent: true)
-            Self.tick(&ledger, times: PeerPatience.ticks)
+            Self.tick(&ledger, times: StallTimeout.ticks)
         }
     }
 
@@ -46,7 +46,7 @@ import Testing
         var ledger = self.ledger
         for id in self.ids { ledger.update(id, bytes: 60, hasSent: false) }
         ledger.update(self.ids[0], bytes: 55, hasSent: true)
-        Self.tick(&ledger, times: PeerPatience.ticks)
+        Self.tick(&ledger, times: StallTimeout.ticks)
         #expect(ledger.tick().dropped == [self.ids[1]])
         #expect(ledger.bytes == 115)
         #expect(ledger.tick().isTooMuch == false)

@@ -100,9 +100,9 @@ package struct DeploymentController: Controller {
             guard case .update(let object) = write.action else { return false }
             return object.schema == AppsV1.Deployment.schema
         }
-        let isNews = updated.status != rollout.deployment.status && !changesObject
+        let needsStatusUpdate = updated.status != rollout.deployment.status && !changesObject
         step.result.conclusion = { [updated, created = step.created] failure in
-            guard let failure else { return isNews ? .updateStatus(updated).tolerating(.notFound) : nil }
+            guard let failure else { return needsStatusUpdate ? .updateStatus(updated).tolerating(.notFound) : nil }
             guard let created, let status = rollout.status(withoutSet: created, failure, now: now) else { return nil }
             var failed = rollout.deployment
             failed.status = status

@@ -134,7 +134,7 @@ extension Rollout {
                 reason: "ReplicaSetUpdated",
                 message: message,
                 now: now,
-                isNews: true
+                isProgress: true
             )
         } else if current == nil, let newSet = self.newSet {
             let message = "Found new replica set \"\(newSet.metadata.name)\""
@@ -173,20 +173,20 @@ extension AppsV1.DeploymentStatus {
         self.conditions.first { $0.type == type }
     }
 
-    /// Sets a condition; its times change only when it says something new, or when `isNews`.
+    /// Sets a condition; its times change only when it says something new, or when `isProgress`.
     fileprivate mutating func set(
         _ type: String,
         value: String,
         reason: String,
         message: String,
         now: Instant,
-        isNews: Bool = false
+        isProgress: Bool = false
     ) {
         var conditions = self.conditions
         let place = conditions.firstIndex { $0.type == type }
         var condition = place.map { conditions[$0] } ?? AppsV1.DeploymentCondition { $0.type = type }
         let isSame = condition.status == value && condition.reason == reason
-        if isSame, condition.message == message, !isNews { return }
+        if isSame, condition.message == message, !isProgress { return }
         if condition.status != value { condition.lastTransitionTime = MetaV1.Time(now) }
         condition.lastUpdateTime = MetaV1.Time(now)
         condition.status = value

@@ -23,7 +23,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let provider: ProviderClient?
     private let clock: any WallClock
     private let logger: Logger
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
     private let queue = Mutex(WorkQueue<C.Key>())
 
     /// Registers with the informers, which must not run yet.
@@ -78,9 +78,9 @@ final class ControllerRunner<C: Controller>: Sendable {
                     workers += 1
                     group.addTask { await self.work(on: key) }
                 case .wait(let until):
-                    await self.bell.wait(atMost: min(until - now, Self.sleepMax), on: self.clock)
+                    await self.wakeup.wait(atMost: min(until - now, Self.sleepMax), on: self.clock)
                 case .idle:
-                    await self.bell.wait()
+                    await self.wakeup.wait()
                 }
             }
             group.cancelAll()
@@ -92,7 +92,7 @@ final class ControllerRunner<C: Controller>: Sendable {
         self.queue.withLock { queue in
             for key in keys { queue.add(key) }
         }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     private func work(on key: C.Key) async {
@@ -208,7 +208,7 @@ final class ControllerRunner<C: Controller>: Sendable {
             if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }
             queue.finish(key)
         }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     private func record(_ event: EventNote, name: String = "", error: (any Error)? = nil) {

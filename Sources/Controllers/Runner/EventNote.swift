@@ -15,7 +15,7 @@ package struct EventNote: Hashable, Sendable {
 
     /// The event's involved object.
     package var object: CoreV1.ObjectReference
-    /// News or trouble.
+    /// The event type: `Normal` or `Warning`.
     package var type: EventType
     /// One word for programs.
     package var reason: String

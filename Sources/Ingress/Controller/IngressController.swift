@@ -29,11 +29,11 @@ package struct IngressController: Sendable {
     /// - Throws: `LeaderElector.LeadershipLost`.
     package func run(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        let bell = Doorbell()
+        let wakeup = WakeupSignal()
         let head = try informers.tableHead()
-        head.onChange { _, _ in bell.ring() }
-        informers.watch(NetworkingV1.Ingress.self, ringing: bell) { _, _ in }
-        informers.watch(APIExtensionsV1.CustomResourceDefinition.self, ringing: bell) { definition, kept in
+        head.onChange { _, _ in wakeup.signal() }
+        informers.watch(NetworkingV1.Ingress.self, signalling: wakeup) { _, _ in }
+        informers.watch(APIExtensionsV1.CustomResourceDefinition.self, signalling: wakeup) { definition, kept in
             guard definition.spec.group == GatewayKind.group, definition.isTrue("Established") else { return }
             kept.spec.versions = definition.spec.versions.filter(\.served).map { version in
                 APIExtensionsV1.CustomResourceDefinitionVersion { $0.name = version.name }
@@ -46,7 +46,7 @@ package struct IngressController: Sendable {
             let resources = Self.gatewayResources(in: world)
             return Demand(isNeeded: hasRoutes || !resources.isEmpty, gatewayResources: resources)
         }
-        try await informers.run(bell: bell, phase: demand) { demand in
+        try await informers.run(wakeup: wakeup, phase: demand) { demand in
             guard demand.isNeeded else { return }
             try await self.lead {
                 var reconciler = RoutingReconciler(
@@ -87,11 +87,11 @@ package struct IngressController: Sendable {
 }
 
 extension SharedInformers {
-    /// Watches a resource, of whose objects only the names and what `keep` copies are cached. The bell rings when one
+    /// Watches a resource, of whose objects only the names and what `keep` copies are cached. It signals when one
     /// comes or goes, or that part changes.
     func watch<T: TypedMessage>(
         _ type: T.Type,
-        ringing bell: Doorbell,
+        signalling wakeup: WakeupSignal,
         keep: @escaping @Sendable (_ whole: T, _ kept: inout T) -> Void
     ) {
         let scope = InformerScope(T.resource)
@@ -108,7 +108,7 @@ extension SharedInformers {
         self.onChange(scope) { change in
             var old = change.old.map(T.init(underlying:))
             old?.objectMeta.resourceVersion = change.metadata.resourceVersion
-            if change.new == nil || old?.underlying != change.new { bell.ring() }
+            if change.new == nil || old?.underlying != change.new { wakeup.signal() }
         }
     }
 }

@@ -40,37 +40,37 @@ struct RoutingReconciler {
     /// Runs until cancelled.
     mutating func run(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        let bell = Doorbell()
-        self.watch(informers, ringing: bell)
+        let wakeup = WakeupSignal()
+        self.watch(informers, signalling: wakeup)
         try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
             group.addTask { await events.run() }
             try await informers.run(repeating: {
                 self.hasFailed = false
                 await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
-                await bell.wait(atMost: self.hasFailed ? Self.retryInterval : Self.reminderInterval, on: self.clock)
+                await wakeup.wait(atMost: self.hasFailed ? Self.retryInterval : Self.reminderInterval, on: self.clock)
                 try await self.clock.sleep(for: Self.gatheringTime)
             })
         }
     }
 
-    private func watch(_ informers: SharedInformers, ringing bell: Doorbell) {
+    private func watch(_ informers: SharedInformers, signalling wakeup: WakeupSignal) {
         for resource in [NetworkingV1.Ingress.resource, NetworkingV1.IngressClass.resource]
             + self.gateways.resources.values
         {
-            informers.onChange(InformerScope(resource)) { _ in bell.ring() }
+            informers.onChange(InformerScope(resource)) { _ in wakeup.signal() }
         }
-        informers.onChange(Self.claimsScope) { _ in bell.ring() }
-        informers.watch(CoreV1.Namespace.self, ringing: bell) { $1.metadata.labels = $0.metadata.labels }
-        informers.watch(CoreV1.Service.self, ringing: bell) {
+        informers.onChange(Self.claimsScope) { _ in wakeup.signal() }
+        informers.watch(CoreV1.Namespace.self, signalling: wakeup) { $1.metadata.labels = $0.metadata.labels }
+        informers.watch(CoreV1.Service.self, signalling: wakeup) {
             ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
         }
-        informers.watch(CoreV1.Secret.self, ringing: bell) { secret, kept in
+        informers.watch(CoreV1.Secret.self, signalling: wakeup) { secret, kept in
             let isPart =
                 secret.metadata.namespace == PublishedTable.namespace
                 && PublishedTable.names.contains(secret.metadata.name)
             kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
         }
-        informers.watch(CoreV1.Node.self, ringing: bell) { node, kept in
+        informers.watch(CoreV1.Node.self, signalling: wakeup) { node, kept in
             (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
             kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
                 CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }

@@ -4,7 +4,7 @@ internal import Linux
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
     /// After so long without an answer HAProxy is taken to hang.
-    private static let patienceMilliseconds: Int32 = 30_000
+    private static let timeoutMilliseconds: Int32 = 30_000
     /// A line of commands must fit into HAProxy's buffer.
     private static let commandsPerLineMax = 50
 
@@ -37,7 +37,7 @@ package struct HAProxyProcess: Sendable {
             for _ in 0..<3 {
                 let processes = self.processes.compactMap { try? ProcessHandle(pid: $0) }
                 for process in processes { try process.signal(Signal.kill) }
-                for process in processes { _ = try process.waitForExit(milliseconds: Self.patienceMilliseconds) }
+                for process in processes { _ = try process.waitForExit(milliseconds: Self.timeoutMilliseconds) }
             }
         }
     }
@@ -112,7 +112,7 @@ package struct HAProxyProcess: Sendable {
             while true {
                 var poller = Poller()
                 _ = poller.add(socket, for: .reading)
-                guard try poller.wait(milliseconds: Self.patienceMilliseconds) > 0 else {
+                guard try poller.wait(milliseconds: Self.timeoutMilliseconds) > 0 else {
                     throw IngressError("haproxy does not answer")
                 }
                 let count = try chunk.withUnsafeMutableBytes { try socket.read(into: $0) }
@@ -142,7 +142,7 @@ package struct HAProxyProcess: Sendable {
             """
         let words = ["-c", script, "sh"] + groups + ["--", program] + arguments
         let outcome = try Child(path: "/bin/sh", arguments: words, directory: "/", newSession: true)
-            .run(silenceMilliseconds: 4 * Self.patienceMilliseconds)
+            .run(silenceMilliseconds: 4 * Self.timeoutMilliseconds)
         guard outcome.status != 0 else { return nil }
         let lines = String(decoding: outcome.output, as: UTF8.self).split(separator: "\n")
         return lines.filter { !$0.hasPrefix("[NOTICE]") && !$0.hasPrefix("[WARNING]") }.prefix(20).joined(

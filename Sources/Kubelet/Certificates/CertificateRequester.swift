@@ -24,7 +24,7 @@ struct CertificateRequester: Sendable {
     let client: KubernetesClient
     let clock: any WallClock
 
-    private static let patience = Duration.seconds(900)
+    private static let approvalTimeout = Duration.seconds(900)
 
     /// The certificate that a key gets, PEM.
     /// - Parameter name: of the request; nil lets the server choose one. One that is there already is gone on with.
@@ -36,7 +36,7 @@ struct CertificateRequester: Sendable {
     ) async throws -> String {
         let pem = try CertificateRequest.make(profile, privateKeyPEM: privateKeyPEM)
         let request = try await self.create(pem, signer: signer, name: name)
-        let end = self.clock.now() + Self.patience
+        let end = self.clock.now() + Self.approvalTimeout
         var pause = Duration.milliseconds(100)
         while self.clock.now() < end {
             let current: CertificatesV1.CertificateSigningRequest

@@ -18,7 +18,7 @@ final class DRADrivers: Sendable {
     private let sockets = Mutex<[String: String]>([:])
     /// The drivers whose ResourceSlices are to be deleted; "" stands for all, as after a restart.
     private let departed = Mutex<Set<String>>([""])
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     init(clock: any WallClock, logger: Logger) {
         self.clock = clock
@@ -35,7 +35,7 @@ final class DRADrivers: Sendable {
         } remove: { name in
             self.sockets.withLock { $0[name] = nil }
             self.departed.withLock { _ = $0.insert(name) }
-            self.bell.ring()
+            self.wakeup.signal()
         }
     }
 
@@ -44,7 +44,7 @@ final class DRADrivers: Sendable {
     func run(deleteSlices: (_ driver: String) async throws -> Void) async {
         while !Task.isCancelled {
             guard let driver = self.departed.withLock({ $0.popFirst() }) else {
-                await self.bell.wait()
+                await self.wakeup.wait()
                 continue
             }
             do {

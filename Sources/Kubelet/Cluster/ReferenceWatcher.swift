@@ -27,7 +27,7 @@ final class ReferenceWatcher: Sendable {
     private let clock: any WallClock
     private let logger: Logger
     private let state = Mutex(State())
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     init(client: KubernetesClient, clock: any WallClock, logger: Logger) {
         self.client = client
@@ -44,7 +44,7 @@ final class ReferenceWatcher: Sendable {
         let isNew = self.state.withLock { state in
             state.wanted.updateValue(references, forKey: metadata.uid) != references && !references.isEmpty
         }
-        if isNew { self.bell.ring() }
+        if isNew { self.wakeup.signal() }
     }
 
     /// A pod is gone.
@@ -59,7 +59,7 @@ final class ReferenceWatcher: Sendable {
                 for reference in self.takeUnwatched() {
                     group.addTask { await self.watch(reference, didChange) }
                 }
-                await self.bell.wait()
+                await self.wakeup.wait()
             }
         }
     }
@@ -96,7 +96,7 @@ final class ReferenceWatcher: Sendable {
             fieldSelector: "metadata.name=\(reference.name)"
         )
         informers.onChange(scope) { _ in
-            // What the first list shows is news as well: it may have come after the pod asked for it.
+            // What the first list shows counts as a change as well: it may have come after the pod asked for it.
             didChange(self.users(of: reference))
         }
         await withTaskGroup(of: Void.self) { group in

@@ -12,7 +12,7 @@ struct NodeReporter: Sendable {
     let context: KubeletContext
     let pressure: NodePressureBoard
     let shutdown: ShutdownBoard
-    let news: Doorbell
+    let statusWakeup: WakeupSignal
     let resources: ResourceManager?
     let machine: MachineFacts
     let runtimeVersion: String
@@ -49,7 +49,7 @@ struct NodeReporter: Sendable {
         var trustsCache = false
         while !Task.isCancelled {
             // Changes are noticed sooner while the runtime is not ready: pods wait for it.
-            await self.news.wait(orTickEvery: Self.checkInterval, on: self.context.clock)
+            await self.statusWakeup.wait(orTickEvery: Self.checkInterval, on: self.context.clock)
             guard !Task.isCancelled else { return }
             do {
                 let isDue = self.lease.isLost || self.context.clock.steady() - lastReport >= Self.reportInterval

@@ -80,7 +80,7 @@ struct ContainerStops: Sendable {
         return alive.filter { $0.name == last }
     }
 
-    /// Announces a container's end and has its hook run, once; after that only a shorter grace is news.
+    /// Announces a container's end and has its hook run, once; after that only a shorter grace period has an effect.
     private mutating func prepare(_ request: Request, now: Instant, into actions: inout [PodAction]) {
         let (container, deadline) = (request.container, request.deadline)
         if let earlier = self.stops[container.id] {

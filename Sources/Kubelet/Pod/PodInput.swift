@@ -10,7 +10,7 @@ enum PodInput: Sendable {
     /// The kubelet ends the pod, or does not let it begin.
     case ended(PodEnd)
     /// Something changed in the runtime; what, is to be looked up where it does not say.
-    case runtimeChanged(RuntimeNews?)
+    case runtimeChanged(RuntimeEvent?)
     /// A config map, secret or service it refers to changed.
     case referencesChanged
     /// The answer to `.observe`.

@@ -90,7 +90,7 @@ struct PodMachine: Sendable {
         case .removed: self.phase.delete()
         case .ended(let end): self.fail(with: end, into: &actions)
         case .runtimeChanged(nil): self.runtime.observe(into: &actions)
-        case .runtimeChanged(let news?): self.runtime.receive(news)
+        case .runtimeChanged(let event?): self.runtime.receive(event)
         case .referencesChanged:
             guard self.phase.isRunning else { return }
             self.volumes.refresh(for: self.desired, now: now, into: &actions)
@@ -178,12 +178,12 @@ struct PodMachine: Sendable {
     }
 
     /// True of a container event that an operation under way will answer for.
-    private func isExpected(_ news: RuntimeNews) -> Bool {
+    private func isExpected(_ event: RuntimeEvent) -> Bool {
         if self.phase.cleanup?.isUnderWay == true { return true }
-        switch news.step {
+        switch event.step {
         // A container that never ran is deleted to make room for the next one.
         case .created, .started, .deleted: return self.sandboxes.isStarting || self.containers.isStarting
-        case .stopped: return self.stops.isAsked(news.id) || self.sandboxes.isStopping(news.id)
+        case .stopped: return self.stops.isAsked(event.id) || self.sandboxes.isStopping(event.id)
         }
     }
 

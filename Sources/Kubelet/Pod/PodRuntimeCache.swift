@@ -14,7 +14,7 @@ struct PodRuntimeCache: Sendable {
     private(set) var observation: PodObservation?
     private var look = Look.none
     /// Container events that the observation does not show yet.
-    private var news: [RuntimeNews] = []
+    private var events: [RuntimeEvent] = []
     /// Dead containers that are being removed.
     private var removals: Set<String> = []
 
@@ -43,36 +43,36 @@ struct PodRuntimeCache: Sendable {
         return true
     }
 
-    mutating func receive(_ news: RuntimeNews) { self.news.append(news) }
+    mutating func receive(_ event: RuntimeEvent) { self.events.append(event) }
 
     /// Asks for the first look, and for one after an event that is not known and that no operation answers for.
     /// - Parameter isExpected: true of events that an operation under way causes.
-    mutating func catchUp(into actions: inout [PodAction], isExpected: (RuntimeNews) -> Bool) {
+    mutating func catchUp(into actions: inout [PodAction], isExpected: (RuntimeEvent) -> Bool) {
         if self.observation == nil, self.look == .none { self.observe(into: &actions) }
-        guard !self.news.isEmpty else { return }
-        self.news = self.news.filter { !self.isKnown($0) }
-        let isExplained = self.news.allSatisfy {
+        guard !self.events.isEmpty else { return }
+        self.events = self.events.filter { !self.isKnown($0) }
+        let isExplained = self.events.allSatisfy {
             isExpected($0) || $0.step == .deleted && self.removals.contains($0.id)
         }
         guard !isExplained else { return }
-        self.news = []
+        self.events = []
         self.observe(into: &actions)
     }
 
-    private func isKnown(_ news: RuntimeNews) -> Bool {
+    private func isKnown(_ event: RuntimeEvent) -> Bool {
         guard let observation = self.observation else { return false }
-        if let container = observation.containers.first(where: { $0.id == news.id }) {
-            switch news.step {
+        if let container = observation.containers.first(where: { $0.id == event.id }) {
+            switch event.step {
             case .created: return true
             case .started: return container.state == .running || container.state == .exited
             case .stopped: return container.state == .exited
             case .deleted: return false
             }
         }
-        if let sandbox = observation.sandboxes.first(where: { $0.id == news.id }) {
-            return news.step == .created || news.step == .started || news.step == .stopped && !sandbox.isReady
+        if let sandbox = observation.sandboxes.first(where: { $0.id == event.id }) {
+            return event.step == .created || event.step == .started || event.step == .stopped && !sandbox.isReady
         }
-        return news.step == .deleted
+        return event.step == .deleted
     }
 
     // MARK: Operations

@@ -24,8 +24,8 @@ final class CPUManager: Sendable {
     let reserved: CPUSet
     private let path: String
     private let state: Mutex<State>
-    /// Rung when the CPUs of some containers have changed.
-    let changed = Doorbell()
+    /// Signalled when the CPUs of some containers have changed.
+    let changed = WakeupSignal()
 
     /// Takes up what an earlier kubelet gave out.
     /// - Parameter path: of `cpu_manager_state`.
@@ -90,7 +90,7 @@ final class CPUManager: Sendable {
             state.shared = state.shared.subtracting(chosen)
             try self.write(state)
         }
-        self.changed.ring()
+        self.changed.signal()
     }
 
     /// The CPUs available to a container of the pod: unassigned ones, and those of the pod's init containers, which
@@ -118,7 +118,7 @@ final class CPUManager: Sendable {
             try? self.write(state)
             return true
         }
-        if isAny { self.changed.ring() }
+        if isAny { self.changed.signal() }
     }
 
     /// The pods that have CPUs of their own.

@@ -105,9 +105,9 @@ final class PodManager: Sendable {
 
     /// Something happened to a pod in the runtime; nil: what, is not known. False when there is no such pod.
     @discardableResult
-    func runtimeChanged(uid: String, _ news: RuntimeNews?) -> Bool {
+    func runtimeChanged(uid: String, _ event: RuntimeEvent?) -> Bool {
         guard let runner = self.runners.withLock({ $0[uid] }) else { return false }
-        runner.send(.runtimeChanged(news))
+        runner.send(.runtimeChanged(event))
         return true
     }
 

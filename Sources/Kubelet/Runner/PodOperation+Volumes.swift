@@ -83,7 +83,7 @@ extension PodOperation {
             }
         }
         // Nobody may detach a volume that the node says it uses.
-        if !places.isEmpty { self.tools.news.ring() }
+        if !places.isEmpty { self.tools.statusWakeup.signal() }
         return places
     }
 

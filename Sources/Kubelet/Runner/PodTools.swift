@@ -13,8 +13,8 @@ final class PodTools: Sendable {
     /// Nil where the runtime makes pods' cgroups.
     let cgroups: PodCgroups?
     let users: UserNamespaces
-    /// Rung to have the node's status reported at once.
-    let news = Doorbell()
+    /// Signalled to have the node's status reported at once.
+    let statusWakeup = WakeupSignal()
     let counters = KubeletCounters()
 
     init(

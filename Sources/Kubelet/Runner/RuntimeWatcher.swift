@@ -32,7 +32,7 @@ struct RuntimeWatcher: Sendable {
     /// Follows the events until they end; false when the runtime has none.
     private func follow(_ seen: [String: Set<String>]) async -> Bool {
         let reader = self.cri.events()
-        let doubt = Doorbell()
+        let doubt = WakeupSignal()
         return await withTaskGroup(of: Bool.self) { group in
             group.addTask {
                 do {
@@ -62,10 +62,10 @@ struct RuntimeWatcher: Sendable {
     }
 
     /// Some runtimes do not name the pod of what is gone: then everything is looked at.
-    private func pass(on event: CRI.ContainerEventResponse, _ doubt: Doorbell) {
+    private func pass(on event: CRI.ContainerEventResponse, _ doubt: WakeupSignal) {
         let uid = event.podSandboxStatus.metadata.uid
-        guard !uid.isEmpty else { return doubt.ring() }
-        let step: RuntimeNews.Step? =
+        guard !uid.isEmpty else { return doubt.signal() }
+        let step: RuntimeEvent.Step? =
             switch event.containerEventType {
             case .containerCreatedEvent: .created
             case .containerStartedEvent: .started
@@ -73,7 +73,7 @@ struct RuntimeWatcher: Sendable {
             case .containerDeletedEvent: .deleted
             default: nil
             }
-        self.pods.runtimeChanged(uid: uid, step.map { RuntimeNews(id: event.containerId, step: $0) })
+        self.pods.runtimeChanged(uid: uid, step.map { RuntimeEvent(id: event.containerId, step: $0) })
     }
 
     /// Compares what the runtime holds with what it held, and tells the pods where there is a difference.

@@ -7,7 +7,7 @@ internal import Logging
 struct ShutdownManager: Sendable {
     let context: KubeletContext
     let shutdown: ShutdownBoard
-    let news: Doorbell
+    let statusWakeup: WakeupSignal
     let pods: PodManager
     let source: any ShutdownSource
 
@@ -35,7 +35,7 @@ struct ShutdownManager: Sendable {
 
     private func handle(_ isShuttingDown: Bool) async {
         self.shutdown.isShuttingDown = isShuttingDown
-        self.news.ring()
+        self.statusWakeup.signal()
         guard isShuttingDown else { return }
         let plan = ShutdownPlan(self.pods.pods, self.context.configuration.shutdownPeriods)
         self.context.logger.info("graceful node shutdown started", metadata: ["steps": "\(plan.steps.count)"])

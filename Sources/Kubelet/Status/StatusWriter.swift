@@ -22,7 +22,7 @@ final class StatusWriter: Sendable {
     private static let delayMax = Duration.seconds(10)
 
     private let manager = Mutex(StatusManager())
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     /// Tells the manager something.
     func update(_ body: (inout StatusManager) -> Void) {
@@ -30,7 +30,7 @@ final class StatusWriter: Sendable {
             body(&manager)
             return manager.next
         }
-        if step != .wait { self.bell.ring() }
+        if step != .wait { self.wakeup.signal() }
     }
 
     /// Writes until the pod's object is to be deleted, or the task is cancelled.
@@ -39,7 +39,7 @@ final class StatusWriter: Sendable {
         var delay = Self.delayMin
         while !Task.isCancelled {
             switch self.manager.withLock({ $0.next }) {
-            case .wait: await self.bell.wait()
+            case .wait: await self.wakeup.wait()
             case .delete: return true
             case .write(let object):
                 do {

@@ -33,17 +33,17 @@ struct FieldChanges {
         switch some.structure {
         case .whole: changes.kinds = .modified
         case .members, .free:
-            let (olds, news) = (old?.members ?? [], new?.members ?? [])
-            if olds.isEmpty, news.isEmpty {
+            let (before, after) = (old?.members ?? [], new?.members ?? [])
+            if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
             } else {
-                changes.inside = Self.inside(olds, news)
+                changes.inside = Self.inside(before, after)
             }
         case .set, .keyed:
-            let (olds, news) = (old?.elements ?? [], new?.elements ?? [])
-            if olds.isEmpty, news.isEmpty {
+            let (before, after) = (old?.elements ?? [], new?.elements ?? [])
+            if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
-            } else if let inside = Self.inside(some, olds: olds, news: news) {
+            } else if let inside = Self.inside(some, before: before, after: after) {
                 changes.inside = inside
             } else {
                 changes.kinds = .modified
@@ -56,8 +56,8 @@ struct FieldChanges {
 
     /// Walks the sorted members of both at once.
     private static func inside<Tree: OwnershipTree>(
-        _ olds: [OwnershipMember<Tree>],
-        _ news: [OwnershipMember<Tree>]
+        _ before: [OwnershipMember<Tree>],
+        _ after: [OwnershipMember<Tree>]
     ) -> [(element: FieldPathElement, changes: FieldChanges)] {
         var found: [(element: FieldPathElement, changes: FieldChanges)] = []
         func note(_ name: String, old: Tree?, new: Tree?) {
@@ -65,15 +65,15 @@ struct FieldChanges {
             if !changes.isEmpty { found.append((.member(name), changes)) }
         }
         var (o, n) = (0, 0)
-        while o < olds.count || n < news.count {
-            if o < olds.count, n < news.count, olds[o].name == news[n].name {
-                note(olds[o].name, old: olds[o].value, new: news[n].value)
+        while o < before.count || n < after.count {
+            if o < before.count, n < after.count, before[o].name == after[n].name {
+                note(before[o].name, old: before[o].value, new: after[n].value)
                 (o, n) = (o + 1, n + 1)
-            } else if n == news.count || (o < olds.count && olds[o].name < news[n].name) {
-                note(olds[o].name, old: olds[o].value, new: nil)
+            } else if n == after.count || (o < before.count && before[o].name < after[n].name) {
+                note(before[o].name, old: before[o].value, new: nil)
                 o += 1
             } else {
-                note(news[n].name, old: nil, new: news[n].value)
+                note(after[n].name, old: nil, new: after[n].value)
                 n += 1
             }
         }
@@ -84,16 +84,16 @@ struct FieldChanges {
     /// are compared as one.
     private static func inside<Tree: OwnershipTree>(
         _ list: Tree,
-        olds: [Tree],
-        news: [Tree]
+        before: [Tree],
+        after: [Tree]
     ) -> [(element: FieldPathElement, changes: FieldChanges)]? {
-        guard let oldSteps = list.steps(to: olds), let newSteps = list.steps(to: news) else { return nil }
-        let oldBySteps = Dictionary(grouping: olds.indices, by: { oldSteps[$0] })
-        let newBySteps = Dictionary(grouping: news.indices, by: { newSteps[$0] })
+        guard let oldSteps = list.steps(to: before), let newSteps = list.steps(to: after) else { return nil }
+        let oldBySteps = Dictionary(grouping: before.indices, by: { oldSteps[$0] })
+        let newBySteps = Dictionary(grouping: after.indices, by: { newSteps[$0] })
         var found: [(element: FieldPathElement, changes: FieldChanges)] = []
         for step in Set(oldSteps).union(newSteps).sorted() {
             let (old, new) = (oldBySteps[step] ?? [], newBySteps[step] ?? [])
-            let changes = Self.between(old.map { olds[$0] }, new.map { news[$0] })
+            let changes = Self.between(old.map { before[$0] }, new.map { after[$0] })
             if !changes.isEmpty { found.append((step, changes)) }
         }
         return found
@@ -101,18 +101,18 @@ struct FieldChanges {
 
     /// Compares the elements that have the same keys before and after. Several are compared as one, without a look
     /// inside.
-    private static func between<Tree: OwnershipTree>(_ olds: [Tree], _ news: [Tree]) -> FieldChanges {
+    private static func between<Tree: OwnershipTree>(_ before: [Tree], _ after: [Tree]) -> FieldChanges {
         var changes = FieldChanges()
-        switch (olds.count, news.count) {
-        case (...1, ...1): changes = Self.between(olds.first, news.first)
+        switch (before.count, after.count) {
+        case (...1, ...1): changes = Self.between(before.first, after.first)
         case (2..., 2...):
-            let isSame = olds.count == news.count && zip(olds, news).allSatisfy { $0.isEqual(to: $1) }
+            let isSame = before.count == after.count && zip(before, after).allSatisfy { $0.isEqual(to: $1) }
             if !isSame { changes.kinds = .modified }
         case (2..., _):
-            if let new = news.first { changes = Self.between(nil, new) }
+            if let new = after.first { changes = Self.between(nil, new) }
             changes.kinds.insert(.removed)
         default:
-            if let old = olds.first { changes = Self.between(old, nil) }
+            if let old = before.first { changes = Self.between(old, nil) }
             changes.kinds.insert(.added)
         }
         return changes

@@ -34,7 +34,7 @@ package final class Quarantine: Sendable {
     private let setTimeLimit: @Sendable (Bool) -> Void
     private let clock: any WallClock
     private let state = Mutex(State())
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
 
     /// A quarantine for the objects in `ledger`, which marks all work in `slots`.
     /// - Parameter setTimeLimit: called on the working thread with true before marked work, and with false after it.
@@ -74,7 +74,7 @@ package final class Quarantine: Sendable {
             if let last = state.reportedAt[entry.suspect], now - last < Self.retryInterval / 2 { return }
             (state.reportedAt[entry.suspect], state.unreported[entry.suspect]) = (now, work)
         }
-        self.bell.ring()
+        self.wakeup.signal()
         return true
     }
 
@@ -107,7 +107,7 @@ package final class Quarantine: Sendable {
                     message: message
                 )
             }
-            await self.bell.wait()
+            await self.wakeup.wait()
         }
     }
 

@@ -20,7 +20,7 @@ package final class EventRecorder: Sendable {
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
-    private let bell = Doorbell()
+    private let wakeup = WakeupSignal()
     private let state: Mutex<State>
 
     /// A recorder for one component; `host` is the node it tells of, if it is one node's.
@@ -61,7 +61,7 @@ package final class EventRecorder: Sendable {
                 state.correlator.observe(reference, type, reason: reason, message: message, now: now)
             )
         }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     /// Writes until cancelled.
@@ -72,7 +72,7 @@ package final class EventRecorder: Sendable {
                 return state.queue
             }
             for event in events { await self.write(event) }
-            if events.isEmpty { await self.bell.wait() }
+            if events.isEmpty { await self.wakeup.wait() }
         }
     }
 

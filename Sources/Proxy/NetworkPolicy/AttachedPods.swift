@@ -21,7 +21,7 @@ package struct AttachedPod: Hashable, Sendable {
 /// The meeting place of the container runtime and the `PolicyEnforcer`: the one tells of its sandboxes, and waits
 /// until the other has their rules in the kernel. It outlives restarts of both.
 ///
-/// State: `Mutex`; bells ring after it is released.
+/// State: `Mutex`; waiters are signalled after it is released.
 package final class AttachedPods: Sendable {
     /// The sandboxes at one moment.
     struct Snapshot {
@@ -36,14 +36,14 @@ package final class AttachedPods: Sendable {
         var version = 0
         var enforcedVersion = 0
         var sandboxes: [String: (version: Int, attachment: AttachedPod)] = [:]
-        var waiters: [String: Doorbell] = [:]
+        var waiters: [String: WakeupSignal] = [:]
         var failure: String?
     }
 
-    private static let patience = Duration.seconds(30)
+    private static let timeout = Duration.seconds(30)
 
-    /// Rung for the enforcer at every change.
-    let bell = Doorbell()
+    /// Signalled for the enforcer at every change.
+    let wakeup = WakeupSignal()
     private let clock: any WallClock
     private let state = Mutex(State())
 
@@ -58,12 +58,12 @@ package final class AttachedPods: Sendable {
             state.version += 1
             state.sandboxes[id] = attachment.map { (state.version, $0) }
         }
-        self.bell.ring()
+        self.wakeup.signal()
     }
 
     /// Notes a new sandbox, and returns once the policies hold for it; throws if they do not in time.
     package func admit(_ attachment: AttachedPod, sandbox id: String) async throws {
-        let (waiter, deadline) = (Doorbell(), self.clock.steady() + Self.patience)
+        let (waiter, deadline) = (WakeupSignal(), self.clock.steady() + Self.timeout)
         let version = self.state.withLock { state in
             state.version += 1
             state.sandboxes[id] = (state.version, attachment)
@@ -71,7 +71,7 @@ package final class AttachedPods: Sendable {
             return state.version
         }
         defer { self.state.withLock { $0.waiters[id] = nil } }
-        self.bell.ring()
+        self.wakeup.signal()
         while self.state.withLock({ $0.enforcedVersion < version }) {
             try Task.checkCancellation()
             guard self.clock.steady() < deadline else {
@@ -100,7 +100,7 @@ package final class AttachedPods: Sendable {
             (state.enforcedVersion, state.failure) = (snapshot.version, nil)
             return Array(state.waiters.values)
         }
-        for waiter in waiters { waiter.ring() }
+        for waiter in waiters { waiter.signal() }
     }
 
     /// Keeps the reason to give to sandboxes that wait in vain.

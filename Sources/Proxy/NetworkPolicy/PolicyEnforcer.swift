@@ -75,7 +75,7 @@ package final class PolicyEnforcer: Sendable {
                 group.addTask {
                     while self.state.withLock({ $0.listedTiers.count < tiers.count }) {
                         try Task.checkCancellation()
-                        await self.attachments.bell.wait()
+                        await self.attachments.wakeup.wait()
                     }
                     while true {
                         try await self.rest(nft)
@@ -92,7 +92,7 @@ package final class PolicyEnforcer: Sendable {
         let feed = ObjectFeed(of: tier.resource, client: self.client, digest: AdminPolicy.init)
         try await feed.run(clock: self.clock, seed: seed, logger: self.logger) { change in
             self.change { $0.update(change, in: tier) }
-            if self.state.withLock({ $0.listedTiers.insert(tier).inserted }) { self.attachments.bell.ring() }
+            if self.state.withLock({ $0.listedTiers.insert(tier).inserted }) { self.attachments.wakeup.signal() }
             let seen: [AdminPolicy] =
                 switch change {
                 case .replace(let all): all
@@ -119,7 +119,7 @@ package final class PolicyEnforcer: Sendable {
             state.version += 1
             return true
         }
-        if matters { self.attachments.bell.ring() }
+        if matters { self.attachments.wakeup.signal() }
     }
 
     /// Runs `body` once the informers have listed, and ends them with it.
@@ -151,7 +151,7 @@ package final class PolicyEnforcer: Sendable {
             let sandboxes = self.attachments.snapshot
             guard !self.hasPolicies else { return }
             self.attachments.didEnforce(sandboxes)
-            await self.attachments.bell.wait()
+            await self.attachments.wakeup.wait()
         }
     }
 
@@ -202,7 +202,7 @@ package final class PolicyEnforcer: Sendable {
                 kept = versions
             }
             let version = kept?.inputs
-            await self.attachments.bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+            await self.attachments.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
             if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
         }
     }

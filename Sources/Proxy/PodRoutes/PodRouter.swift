@@ -101,10 +101,10 @@ package struct PodRouter: Sendable {
     package func run(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let nodes = try informers.informer(CoreV1.Node.self)
-        let bell = Doorbell()
+        let wakeup = WakeupSignal()
         nodes.onChange { old, new in
             let hasMoved = old?.spec.podCIDRs != new?.spec.podCIDRs || old?.internalIPs != new?.internalIPs
-            if hasMoved || old?.wireGuardKey != new?.wireGuardKey { bell.ring() }
+            if hasMoved || old?.wireGuardKey != new?.wireGuardKey { wakeup.signal() }
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
@@ -116,7 +116,7 @@ package struct PodRouter: Sendable {
                     } catch  where !Task.isCancelled {
                         self.logger.error("failed to sync pod routes", metadata: [LogKey.error: "\(error)"])
                     }
-                    await bell.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                    await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }
             }
             try await group.next()

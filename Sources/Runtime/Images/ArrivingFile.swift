@@ -13,7 +13,7 @@ final class ArrivingFile: Sendable {
     let path: String
     private let reading: Descriptor
     private let end = Mutex<End?>(nil)
-    private let news = DispatchSemaphore(value: 0)
+    private let progress = DispatchSemaphore(value: 0)
 
     /// Makes the file, empty.
     init(path: String) throws {
@@ -23,12 +23,12 @@ final class ArrivingFile: Sendable {
     }
 
     /// More has been written.
-    func grow() { self.news.signal() }
+    func grow() { self.progress.signal() }
 
     /// Nothing more will be written.
     func finish(isWhole: Bool) {
         self.end.withLock { $0 = isWhole ? .whole : .broken }
-        self.news.signal()
+        self.progress.signal()
     }
 
     /// The next bytes; 0 at the end. Blocks until there are some, and throws when no more come of a part.
@@ -41,7 +41,7 @@ final class ArrivingFile: Sendable {
             switch end {
             case .whole: return 0
             case .broken: throw RuntimeError(.aborted, "\(self.path) is incomplete")
-            case nil: self.news.wait()
+            case nil: self.progress.wait()
             }
         }
     }

@@ -15,20 +15,20 @@ final class OutputPump: Sendable {
 
     private let pipe: Descriptor
     private let sink: RemoteStreams.Sink
-    private let patience: Duration
+    private let idleTimeout: Duration
     private let clock: any WallClock
     private let state = Mutex(State())
 
     /// Opens the pipe, which must exist; nobody has to write it yet.
-    /// - Parameter patience: how long a descendant may keep the pipe open in silence after the process's end.
+    /// - Parameter idleTimeout: how long a descendant may keep the pipe open in silence after the process's end.
     init(
         path: String,
-        patience: Duration = .seconds(2),
+        idleTimeout: Duration = .seconds(2),
         clock: any WallClock,
         sink: @escaping RemoteStreams.Sink
     ) throws {
         self.pipe = try Descriptor(path: path, [.readOnly, .nonblocking])
-        self.patience = patience
+        self.idleTimeout = idleTimeout
         self.clock = clock
         self.sink = sink
     }
@@ -53,7 +53,7 @@ final class OutputPump: Sendable {
     /// The process has ended: ends the pump once nothing has come for a while. Until cancelled.
     func windDown() async {
         var seen = self.state.withLock { $0.pieces }
-        while (try? await self.clock.sleep(for: self.patience)) != nil {
+        while (try? await self.clock.sleep(for: self.idleTimeout)) != nil {
             let state = self.state.withLock { $0 }
             // On a starved machine the silence may be our own: what is in the pipe still has to come.
             if let channel = state.channel, state.pieces == seen, !state.isSending, !self.pipe.isReadable {

@@ -6,7 +6,7 @@ internal import Transport
 /// Exec and attach over SPDY: one stream for each standard stream, one for the outcome, one for the terminal's size.
 struct SPDYRemoteCommand: Sendable {
     /// The timeout for a client to create its streams.
-    private static let patience = Duration.seconds(30)
+    private static let streamCreationTimeout = Duration.seconds(30)
 
     /// Of the remote command protocol: from 3 on a terminal has a size, from 4 on the outcome is a `Status`.
     let version: Int
@@ -51,7 +51,7 @@ struct SPDYRemoteCommand: Sendable {
                 return nil
             }
             group.addTask {
-                try? await self.clock.sleep(for: Self.patience)
+                try? await self.clock.sleep(for: Self.streamCreationTimeout)
                 return nil
             }
             defer { group.cancelAll() }

@@ -71,13 +71,13 @@ struct SchedulingQueue {
         let (old, new) = (entry.pod.pod, pod.pod)
         // Whoever lost the node where room was being made for it looks for another.
         let isOutdone = !old.status.nominatedNodeName.isEmpty && new.status.nominatedNodeName.isEmpty
-        let isNews =
+        let hasChanged =
             old.spec != new.spec || entry.pod.traits.labels != pod.traits.labels || isOutdone
             || old.status.resourceClaimStatuses != new.status.resourceClaimStatuses
         entry.pod = pod
-        if isNews, case .inFlight = entry.place { entry.place = .inFlight(events: nil) }
+        if hasChanged, case .inFlight = entry.place { entry.place = .inFlight(events: nil) }
         self.entries[pod.key] = entry
-        if isNews, case .unschedulable = entry.place { self.move(entry, to: .backoff) }
+        if hasChanged, case .unschedulable = entry.place { self.move(entry, to: .backoff) }
     }
 
     /// A pod has a node, or is gone.

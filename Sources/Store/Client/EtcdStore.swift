@@ -11,7 +11,7 @@ internal import Wire
 /// told and looks.
 package final class EtcdStore: Sendable {
     /// The request timeout.
-    private static let patience = Duration.seconds(10)
+    private static let requestTimeout = Duration.seconds(10)
     /// The pause after every server failed: it doubles up to the longest.
     private static let pauses = (first: Duration.milliseconds(25), longest: Duration.milliseconds(400))
 
@@ -60,7 +60,7 @@ package final class EtcdStore: Sendable {
         while true {
             let (client, number) = self.endpoints.pick()
             do {
-                return try await call(client, number, Self.patience)
+                return try await call(client, number, Self.requestTimeout)
             } catch let status as GRPCStatus {
                 try Task.checkCancellation()
                 let error = StoreError(status)

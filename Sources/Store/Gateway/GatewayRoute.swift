@@ -36,7 +36,7 @@ extension GatewayRoute {
     }
 
     private static let all = Dictionary(
-        uniqueKeysWithValues: (Self.keys + Self.upkeep + Self.access).map { ($0.path, $0) }
+        uniqueKeysWithValues: (Self.keys + Self.maintenance + Self.access).map { ($0.path, $0) }
     )
 
     private static let keys = [
@@ -63,7 +63,7 @@ extension GatewayRoute {
         GatewayRoute("election/resign", EtcdElection.ElectionService.resign),
     ]
 
-    private static let upkeep = [
+    private static let maintenance = [
         GatewayRoute("cluster/member/add", Etcd.ClusterService.memberAdd),
         GatewayRoute("cluster/member/remove", Etcd.ClusterService.memberRemove),
         GatewayRoute("cluster/member/update", Etcd.ClusterService.memberUpdate),

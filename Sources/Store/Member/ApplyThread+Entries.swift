@@ -32,7 +32,7 @@ extension ApplyThread {
         }
         self.isStalled = false
         try self.noteMembers(outcome.records)
-        let errand = self.publish(outcome)
+        let deliveries = self.publish(outcome)
         for (_, result) in outcome.results {
             self.note(result)
             self.noteAuth(result, outcome.auth)
@@ -45,7 +45,7 @@ extension ApplyThread {
         self.noteApplied()
         if outcome.addsData, self.context.status.isFull { self.context.spaceAlarm.raise() }
         for (proposal, result) in outcome.results { proposal?.respond(.success(result)) }
-        if let errand { self.context.hub.run(errand) }
+        if let deliveries { self.context.hub.run(deliveries) }
         for committed in waiting.prefix(outcome.count) {
             committed.membershipRequest?.answer.respond(.success(self.context.book.members))
         }
@@ -123,7 +123,7 @@ extension ApplyThread {
     }
 
     /// Shows watchers what changed. Those that have a receiver are still to be told.
-    private func publish(_ outcome: Outcome) -> WatchErrand? {
+    private func publish(_ outcome: Outcome) -> WatchDeliveries? {
         if let changes = outcome.changes { return self.context.hub.publish(changes) }
         // Who comes upon what can not be told is sent to read all anew; the others find what they want on the disk.
         if outcome.revision > outcome.revisionBefore { self.context.hub.startOver(at: outcome.revision) }

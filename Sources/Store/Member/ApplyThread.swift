@@ -136,14 +136,14 @@ final class ApplyThread {
     /// Works until it is told to stop, or until the state can not be written.
     func run(finished: @Sendable () -> Void) {
         defer { finished() }
-        while self.turn(patience: self.patience) {}
+        while self.turn(timeout: self.waitTimeout) {}
     }
 
-    /// Handles what came in, or what is due after `patience` if nothing did. Returns false once it has ended.
-    func turn(patience: Duration?) -> Bool {
+    /// Handles what came in, or what is due after `timeout` if nothing did. Returns false once it has ended.
+    func turn(timeout: Duration?) -> Bool {
         self.mustLook = false
         do throws(StoreError) {
-            if let items = self.context.inbox.takeAll(timeout: patience) {
+            if let items = self.context.inbox.takeAll(timeout: timeout) {
                 if let failure = self.failure { throw failure }
                 if try self.step(items) { return true }
             }
@@ -183,7 +183,7 @@ final class ApplyThread {
     }
 
     /// The timeout of the thread's wait for work.
-    var patience: Duration? {
+    var waitTimeout: Duration? {
         if self.isStalled { return Self.retryInterval }
         if self.sweep != nil { return .zero }
         return self.leaseTerm == nil ? nil : self.context.clocks.untilNextDeadline()

@@ -48,7 +48,7 @@ final class LogThread {
     /// A group of up to so many entries is applied in less time than it takes to wake a thread for it, about.
     static let inPlaceMax = 32
     /// The timeout for proposals and reads: etcd's request timeout, including two election timeouts.
-    private static let patience = Duration.seconds(7)
+    private static let requestTimeout = Duration.seconds(7)
     /// After how long it is tried again to write what the disk had no room for.
     static let retryInterval = Duration.milliseconds(500)
 
@@ -88,7 +88,7 @@ final class LogThread {
     /// Works until it is told to stop, or until the disk fails: then nothing is accepted any more.
     func run() {
         guard self.begin() else { return }
-        while self.turn(patience: self.untilNextTick) {}
+        while self.turn(timeout: self.untilNextTick) {}
     }
 
     /// Does what is to be done before anything came in. Returns false if nothing can be done after it.
@@ -99,10 +99,10 @@ final class LogThread {
         }
     }
 
-    /// Handles what came in, or what is due after `patience` if nothing did. Returns false once it has ended.
-    func turn(patience: Duration?) -> Bool {
+    /// Handles what came in, or what is due after `timeout` if nothing did. Returns false once it has ended.
+    func turn(timeout: Duration?) -> Bool {
         self.attempt {
-            guard let items = self.context.inbox.takeAll(timeout: patience) else {
+            guard let items = self.context.inbox.takeAll(timeout: timeout) else {
                 self.hasStopped = true
                 return
             }
@@ -128,7 +128,7 @@ final class LogThread {
 
     /// Handles what came in and does all that follows from it.
     private func step(_ items: [Item]) throws {
-        self.deadline = self.context.clock.now() + Self.patience
+        self.deadline = self.context.clock.now() + Self.requestTimeout
         for item in items { try self.handle(item) }
         self.tickIfDue()
         try self.work()

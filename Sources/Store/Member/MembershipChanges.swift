@@ -9,7 +9,7 @@ struct MembershipChanges {
     /// Asked for while another change was under way.
     private var postponed: [(request: MembershipRequest, deadline: Duration)] = []
 
-    private static let patience = Duration.seconds(7)
+    private static let requestTimeout = Duration.seconds(7)
 
     var hasPostponed: Bool { !self.postponed.isEmpty }
 
@@ -20,7 +20,7 @@ struct MembershipChanges {
 
     /// Proposes a change, or refuses it.
     mutating func propose(_ request: MembershipRequest, to node: inout RaftNode, now: Duration) {
-        self.propose(request, to: &node, deadline: now + Self.patience)
+        self.propose(request, to: &node, deadline: now + Self.requestTimeout)
     }
 
     /// Tries again what had to wait for another change.

@@ -143,7 +143,7 @@ struct EtcdKVService: Sendable {
         await withTaskGroup(of: Void.self) { group in
             group.addTask {
                 do {
-                    try await self.clock.sleep(for: EtcdRangePieces.patience)
+                    try await self.clock.sleep(for: EtcdRangePieces.viewTimeout)
                     pieces.letGo()
                 } catch {
                     // All is sent.

@@ -10,7 +10,7 @@ internal import Synchronization
 /// again. A client that takes too long gets the rest from a copy; see `letGo`.
 final class EtcdRangePieces: Sendable {
     /// The maximum time that the view stays open.
-    static let patience = Duration.seconds(1)
+    static let viewTimeout = Duration.seconds(1)
     /// The chunk size, unless a single value is larger.
     private static let pieceBytes = 120 * 1024
 

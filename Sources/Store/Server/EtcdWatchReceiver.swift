@@ -18,21 +18,21 @@ final class EtcdWatchReceiver: WatchReceiver {
         self.responses = responses
     }
 
-    func receive(_ news: WatchNews) -> Bool {
-        let variant = WatchNews.Variant(
+    func receive(_ batch: WatchBatch) -> Bool {
+        let variant = WatchBatch.Variant(
             watch: self.id,
             wantsPuts: self.options.wantsPuts,
             wantsDeletes: self.options.wantsDeletes,
             wantsPrevious: self.options.wantsPrevious
         )
-        guard let frame = news.frame(variant, self.frame) else { return true }
+        guard let frame = batch.frame(variant, self.frame) else { return true }
         return self.responses.offer(framed: frame)
     }
 
-    private func frame(_ news: WatchNews) -> ByteBuffer? {
-        let events = news.events.filter(self.options.admits)
+    private func frame(_ batch: WatchBatch) -> ByteBuffer? {
+        let events = batch.events.filter(self.options.admits)
         guard !events.isEmpty else { return nil }
-        let header = self.member.encodedHeader(revision: news.revision)
+        let header = self.member.encodedHeader(revision: batch.revision)
         let wantsPrevious = self.options.wantsPrevious
         let bytes = EtcdWatchStream.encoded(events, self.id, header: header, withPrevious: wantsPrevious)
         var frame = GRPCFrame(capacity: bytes.count)

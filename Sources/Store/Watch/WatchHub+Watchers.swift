@@ -46,9 +46,9 @@ extension WatchHub {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let resumeAt = self.state.withLock { state -> Int64? in
-                    let isNews = state.window.changes(from: cursor, in: range, weightMax: 1)?.events.isEmpty != true
+                    let hasChanges = state.window.changes(from: cursor, in: range, weightMax: 1)?.events.isEmpty != true
                     let isNudged = state.nudged.remove(id) != nil
-                    if isNews || isNudged || state.failure != nil || Task.isCancelled { return cursor }
+                    if hasChanges || isNudged || state.failure != nil || Task.isCancelled { return cursor }
                     state.parked[id] = Parked(
                         cursor: max(cursor, state.window.currentRevision + 1),
                         wake: continuation,

@@ -70,8 +70,8 @@ final class WatchHub: Sendable {
 
     /// Adds changes, each list one revision, and wakes the watchers they concern. Those that have a receiver are told
     /// by `run`, which must follow.
-    func publish(_ changes: [[ChangeEvent]]) -> WatchErrand {
-        let (woken, errand) = self.state.withLock { state -> ([Woken], WatchErrand) in
+    func publish(_ changes: [[ChangeEvent]]) -> WatchDeliveries {
+        let (woken, deliveries) = self.state.withLock { state -> ([Woken], WatchDeliveries) in
             let before = state.window.currentRevision
             for events in changes {
                 guard let revision = events.first?.current.modRevision else { continue }
@@ -80,7 +80,7 @@ final class WatchHub: Sendable {
             return Self.concerned(changes, before: before, state: &state)
         }
         Self.resume(woken)
-        return errand
+        return deliveries
     }
 
     /// Takes note that nothing changed up to a revision.
@@ -89,9 +89,9 @@ final class WatchHub: Sendable {
     }
 
     /// Tells the receivers.
-    func run(_ errand: WatchErrand) {
-        guard !errand.told.isEmpty else { return }
-        let refusing = errand.told.filter { !$0.receiver.receive($0.news) }
+    func run(_ deliveries: WatchDeliveries) {
+        guard !deliveries.pending.isEmpty else { return }
+        let refusing = deliveries.pending.filter { !$0.receiver.receive($0.batch) }
         let woken = self.state.withLock { state -> [Woken] in
             state.isTelling = false
             var woken: [Woken] = []
@@ -115,7 +115,7 @@ final class WatchHub: Sendable {
         _ changes: [[ChangeEvent]],
         before: Int64,
         state: inout State
-    ) -> ([Woken], WatchErrand) {
+    ) -> ([Woken], WatchDeliveries) {
         var groups: [KeyRange: (events: [ChangeEvent], watchers: [UInt64])] = [:]
         var order: [KeyRange] = []
         for event in changes.joined() {
@@ -125,26 +125,28 @@ final class WatchHub: Sendable {
             }
         }
         var woken: [Woken] = []
-        var errand = WatchErrand()
+        var deliveries = WatchDeliveries()
         let current = state.window.currentRevision
         for range in order {
             guard let (events, watchers) = groups[range], let last = events.last else { continue }
             let weight = events.reduce(0) { $0 + $1.weight }
-            let news = WatchNews(events: events, revision: current)
+            let batch = WatchBatch(events: events, revision: current)
             for id in watchers {
                 guard let parked = state.parked[id], parked.cursor <= last.current.modRevision else { continue }
                 let cursor = max(parked.cursor, before + 1)
                 // Who waits for a revision to come may want only the later ones of these.
                 if let receiver = parked.receiver, parked.cursor <= before + 1, weight <= Self.batchWeightMax {
-                    errand.told.append(WatchErrand.Told(id: id, receiver: receiver, news: news, cursor: cursor))
+                    deliveries.pending.append(
+                        WatchDeliveries.Delivery(id: id, receiver: receiver, batch: batch, cursor: cursor)
+                    )
                 } else {
                     state.parked[id] = nil
                     woken.append((id, parked.wake, cursor))
                 }
             }
         }
-        state.isTelling = !errand.told.isEmpty
-        return (woken, errand)
+        state.isTelling = !deliveries.pending.isEmpty
+        return (woken, deliveries)
     }
 
     /// True if there is any watcher; otherwise no events need to be delivered.

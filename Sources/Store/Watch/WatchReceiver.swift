@@ -2,5 +2,5 @@
 protocol WatchReceiver: AnyObject, Sendable {
     /// Takes changes that it has not seen. Returns false, and has taken nothing, if it can not keep up: then its task
     /// goes on from where it was.
-    func receive(_ news: WatchNews) -> Bool
+    func receive(_ batch: WatchBatch) -> Bool
 }

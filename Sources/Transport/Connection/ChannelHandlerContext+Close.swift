@@ -3,14 +3,14 @@ internal import NIOSSL
 
 extension ChannelHandlerContext {
     /// The timeout for a peer to read pending data before its connection is closed.
-    private static var patience: TimeAmount { .seconds(20) }
+    private static var closeTimeout: TimeAmount { .seconds(20) }
 
     /// Closes the connection when `lastWrite` has left it: closing drops what has not.
     /// - Parameter linger: the duration of a lingering close, in which input is read and dropped so that no reset
     ///   overtakes the last bytes (RFC 9112 §9.6); nil for none.
     func close(after lastWrite: EventLoopFuture<Void>, lingering linger: TimeAmount? = nil) {
         let channel = self.channel
-        let timer = self.eventLoop.scheduleTask(in: Self.patience) { channel.close(promise: nil) }
+        let timer = self.eventLoop.scheduleTask(in: Self.closeTimeout) { channel.close(promise: nil) }
         lastWrite.whenComplete { _ in
             timer.cancel()
             guard let linger, channel.isActive else { return channel.close(promise: nil) }

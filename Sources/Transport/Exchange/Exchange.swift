@@ -2,7 +2,7 @@ internal import NIOCore
 internal import Synchronization
 
 /// One request and its response, where the task that handles it and the event loop that carries it meet.
-/// State: `Mutex` over two machines; continuations are resumed and the mailbox is rung after the lock is released.
+/// State: `Mutex` over two machines; continuations are resumed and the mailbox is woken after the lock is released.
 final class Exchange: Sendable {
     private struct State: ~Copyable {
         var inbound: InboundMachine
@@ -15,7 +15,7 @@ final class Exchange: Sendable {
         /// True if the stall timeout applies: a peer that reads nothing loses the response.
         var limitsStalls = false
 
-        /// The mailbox that is to be rung now, unless it was before the loop looked.
+        /// The mailbox that is to be woken now, unless it was before the loop looked.
         mutating func takeRing() -> ExchangeMailbox? {
             guard !self.isPosted, let mailbox = self.mailbox else { return nil }
             self.isPosted = true
@@ -323,7 +323,7 @@ final class Exchange: Sendable {
 
     /// A tick of the connection's backlog: ends the response when the peer has taken nothing of it for too many.
     func tick() {
-        let isStalled = self.state.withLock { $0.limitsStalls && $0.outbound.tick() > PeerPatience.ticks }
+        let isStalled = self.state.withLock { $0.limitsStalls && $0.outbound.tick() > StallTimeout.ticks }
         guard isStalled else { return }
         let error = TransportError(.timedOut, "send a response: its peer does not read it")
         self.reset(code: Self.stalledCode, error: error)

@@ -131,7 +131,7 @@ struct InboundMachine: ~Copyable {
         self.headWaiter = waiter
     }
 
-    /// The next chunk, the end, or the news that the reader has to wait.
+    /// The next chunk, the end, or the notice that the reader has to wait.
     mutating func next() -> Next {
         if let chunk = self.chunks.popFirst() {
             let returnsCredit = self.owedBytes > 0 && self.chunks.bytes <= Self.promptBytesMax / 2

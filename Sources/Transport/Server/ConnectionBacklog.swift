@@ -17,7 +17,7 @@ final class ConnectionBacklog {
         self.connections = server.connections
         self.id = ObjectIdentifier(channel)
         self.eventLoop = channel.eventLoop
-        self.tick = PeerPatience.tick(for: server.limits.stallTimeout)
+        self.tick = StallTimeout.tick(for: server.limits.stallTimeout)
         self.didTick = didTick
     }
 

@@ -18,7 +18,7 @@ final class ConnectionRegistry: Sendable {
     private let state: Mutex<State>
 
     init(_ limits: HTTPLimits, logger: Logger) {
-        self.tick = PeerPatience.tick(for: limits.unsentTimeout)
+        self.tick = StallTimeout.tick(for: limits.unsentTimeout)
         self.logger = logger
         let unsent = UnsentLedger.Limits(
             connectionBytesMax: limits.connectionUnsentBytesMax,

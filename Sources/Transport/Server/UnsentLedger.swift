@@ -51,7 +51,7 @@ struct UnsentLedger {
         for (id, account) in self.accounts.sorted(by: { $0.value.takenAt < $1.value.takenAt }) {
             guard account.bytes > self.limits.connectionBytesMax || left > self.limits.bytesMax else { continue }
             left -= account.bytes
-            if account.idleTicks == PeerPatience.ticks {
+            if account.idleTicks == StallTimeout.ticks {
                 dropped.append(id)
                 self.update(id, bytes: 0, hasSent: false)
             } else {

@@ -180,7 +180,7 @@ struct WebhookMatchingTests {
                     made = try await server.send("POST", core + "pods" + Self.dry, pod)
                     return made["spec.containers.1.name"] == "added"
                 }
-                // The limits that the plugins gave to the added container are news to the last one, too.
+                // The limits that the plugins gave to the added container are a change for the last one, too.
                 #expect(hooks.take().map(\.path) == ["/first", "/once", "/inject", "/last", "/first", "/last"])
                 #expect(made["spec.containers.1.resources.limits.cpu"] == "1")
                 #expect(made["spec.containers.1.volumeMounts.0.name"] == made["spec.containers.0.volumeMounts.0.name"])

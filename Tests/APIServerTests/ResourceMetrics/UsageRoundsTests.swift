@@ -71,7 +71,7 @@ struct UsageRoundsTests {
         rounds.note(Self.reading(2), of: "a")
         #expect(rounds["a"]?.node != nil)
         let (first, second) = (rounds.note(nil, of: "a"), rounds.note(nil, of: "a"))
-        #expect(first && !second, "the loss is news once")
+        #expect(first && !second, "the loss is reported once")
         #expect(rounds["a"] == nil)
         rounds.note(Self.reading(3), of: "a")
         #expect(rounds["a"]?.node == nil)

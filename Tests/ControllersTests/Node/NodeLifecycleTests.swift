@@ -94,7 +94,7 @@ struct NodeLifecycleTests {
         #expect(nodes.evicting == ["a"])
     }
 
-    @Test(arguments: [20, 400, 4000]) func aSuspendedControllerWaitsForNews(seconds: Int) {
+    @Test(arguments: [20, 400, 4000]) func aSuspendedControllerWaitsForUpdates(seconds: Int) {
         var nodes = SimulatedNodes(["a", "b"])
         nodes.speaking = ["b"]
         nodes.pass(seconds: 60)
@@ -114,8 +114,8 @@ struct NodeLifecycleTests {
 
     @Test func aDeadConnectionMakesNoNodeSilent() {
         let connection = HTTPClientOptions()
-        let patience = connection.keepaliveInterval + connection.keepaliveTimeout
-        #expect(patience < NodeLifecycleOptions().monitorGracePeriod)
+        let timeout = connection.keepaliveInterval + connection.keepaliveTimeout
+        #expect(timeout < NodeLifecycleOptions().monitorGracePeriod)
     }
 
     // MARK: Tolerations

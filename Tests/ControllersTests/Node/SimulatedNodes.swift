@@ -100,7 +100,7 @@ struct SimulatedNodes {
         }
     }
 
-    /// Lets time pass in which something is stopped, and its timers fire after it before it hears any news.
+    /// Lets time pass in which something is stopped, and its timers fire after it before it gets any update.
     mutating func stop(_ part: Part, seconds: Int) {
         for second in stride(from: 0, to: seconds, by: 5) {
             self.simulation.advance(by: .seconds(min(5, seconds - second)))

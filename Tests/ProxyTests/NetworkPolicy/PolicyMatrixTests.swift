@@ -194,7 +194,7 @@ struct PolicyMatrixTests {
             for port in (80, 81): servers[opened(name, SOCK_DGRAM, port)] = f"{name} udp{port}"
             servers[raw[name]] = f"{name} sctp80"
         pairs = [(a, b) for a in address for b in address if a != b]
-        patience = 60
+        timeout = 60
         for source, step in enumerate(json.load(open(sys.argv[1])), 10000):
             for node, script in enumerate(step["scripts"]):
                 assert setns(spaces[f"n{node}"], 0) == 0
@@ -224,7 +224,7 @@ struct PolicyMatrixTests {
                         data, (sender, port, *_) = each.recvfrom(100)
                         if "sctp" in text: port = int.from_bytes(data[-12:-10], "big")
                         if port == source: seen.add(f"{party[inet_pton(family, sender)]} {text}")
-            deadline = time.monotonic() + patience
+            deadline = time.monotonic() + timeout
             while True:
                 for a, b in pairs:
                     for port in (80, 81): senders[a].sendto(b"?", (address[b], port))
@@ -232,7 +232,7 @@ struct PolicyMatrixTests {
                 collect(0)
                 if seen >= set(step["expected"]): break
                 if time.monotonic() > deadline:
-                    patience = 1
+                    timeout = 1
                     break
                 collect(0.2)
             collect(0.01)

@@ -129,7 +129,7 @@ final class Machine: @unchecked Sendable {
 
     func turnLog() {
         guard let now = self.now else { return }
-        now.log.isRunning = now.opened.logThread.turn(patience: .zero)
+        now.log.isRunning = now.opened.logThread.turn(timeout: .zero)
         now.log.busyUntil = self.scheduler.now + self.scheduler.draw(self.turnTime)
         now.log.wakeAt = now.opened.logThread.untilNextTick.map { self.scheduler.now + $0 }
     }
@@ -151,9 +151,9 @@ final class Machine: @unchecked Sendable {
 
     private func turnApply(_ incarnation: Incarnation) {
         guard incarnation.apply.isRunning else { return }
-        incarnation.apply.isRunning = incarnation.opened.applyThread.turn(patience: .zero)
+        incarnation.apply.isRunning = incarnation.opened.applyThread.turn(timeout: .zero)
         incarnation.apply.busyUntil = self.scheduler.now + self.scheduler.draw(self.turnTime)
-        incarnation.apply.wakeAt = incarnation.opened.applyThread.patience.map { self.scheduler.now + $0 }
+        incarnation.apply.wakeAt = incarnation.opened.applyThread.waitTimeout.map { self.scheduler.now + $0 }
     }
 
     // MARK: Ends

@@ -86,7 +86,7 @@ struct EtcdctlComparisonTests {
         let alive = try etcdctl.start(["lease", "keep-alive", lease])
         lines += try await alive.lines(2).prefix(2).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
         _ = try await etcdctl.run("lease", "revoke", lease)
-        // It may have renewed the lease again meanwhile; it ends with the news of the revocation.
+        // It may have renewed the lease again meanwhile; it ends with the notice of the revocation.
         lines += try await alive.lines(.max).suffix(1).map { $0.replacingOccurrences(of: lease, with: "LEASE") }
 
         let candidate = try etcdctl.start(["elect", "boss", "me"])

@@ -74,8 +74,8 @@ import Testing
             #expect(expired?.code == .compacted)
             _ = try await member.put([1], [1])
             var events = other.makeAsyncIterator()
-            let news = try await events.next()
-            #expect(news?.events.map(\.value.value) == [[1]])
+            let batch = try await events.next()
+            #expect(batch?.events.map(\.value.value) == [[1]])
 
             try await member.compact(at: member.currentRevision())
             try await member.waitForSweep(through: member.currentRevision())

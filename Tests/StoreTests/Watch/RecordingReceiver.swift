@@ -20,12 +20,12 @@ final class RecordingReceiver: WatchReceiver {
         self.state.withLock { $0.refuses = refuses }
     }
 
-    /// Does something the next time it is told, before it takes the news.
-    func onNews(_ body: @escaping @Sendable () -> Void) {
+    /// Does something the next time it is told, before it takes the batch.
+    func onBatch(_ body: @escaping @Sendable () -> Void) {
         self.state.withLock { $0.whileTold = body }
     }
 
-    func receive(_ news: WatchNews) -> Bool {
+    func receive(_ batch: WatchBatch) -> Bool {
         let body = self.state.withLock { state in
             defer { state.whileTold = nil }
             return state.whileTold
@@ -33,7 +33,7 @@ final class RecordingReceiver: WatchReceiver {
         body?()
         return self.state.withLock { state in
             guard !state.refuses else { return false }
-            state.revisions += news.events.map(\.current.modRevision)
+            state.revisions += batch.events.map(\.current.modRevision)
             return true
         }
     }

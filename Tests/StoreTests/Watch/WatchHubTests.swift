@@ -67,7 +67,7 @@ import Testing
         let id = self.hub.register(range)
         let hub = self.hub
         let task = await self.park(id, range, from: 2, receiver)
-        receiver.onNews {
+        receiver.onBatch {
             hub.nudge(id)
             #expect(hub.isParked(id))
         }
@@ -91,11 +91,11 @@ import Testing
     }
 
     @Test func oneAnswerIsSharedByThoseWhoWantTheSame() {
-        let news = WatchNews(events: [Self.change("k", 2)], revision: 2)
+        let batch = WatchBatch(events: [Self.change("k", 2)], revision: 2)
         var made = 0
         for watch: Int64 in [0, 0, 1, 0] {
-            let variant = WatchNews.Variant(watch: watch, wantsPuts: true, wantsDeletes: true, wantsPrevious: false)
-            let frame = news.frame(variant) { _ in
+            let variant = WatchBatch.Variant(watch: watch, wantsPuts: true, wantsDeletes: true, wantsPrevious: false)
+            let frame = batch.frame(variant) { _ in
                 made += 1
                 return nil
             }

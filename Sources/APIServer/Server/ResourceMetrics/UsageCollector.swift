@@ -82,8 +82,8 @@ final class UsageCollector: Sendable {
             let reading = try await self.ask(node)
             self.state.withLock { _ = $0.rounds.note(reading, of: name) }
         } catch {
-            let isNews = self.state.withLock { $0.rounds.note(nil, of: name) }
-            if isNews, !Task.isCancelled {
+            let isFirstFailure = self.state.withLock { $0.rounds.note(nil, of: name) }
+            if isFirstFailure, !Task.isCancelled {
                 self.logger.warning(
                     "failed to scrape kubelet resource metrics",
                     metadata: [LogKey.node: "\(name)", LogKey.error: "\(error)"]

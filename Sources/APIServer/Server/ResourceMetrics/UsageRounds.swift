@@ -13,7 +13,7 @@ struct UsageRounds: Sendable {
     /// The idle timeout: scraping continues this long after the last request.
     private static let interest = Duration.seconds(300)
     /// Maximum time the first request waits for unresponsive kubelets.
-    private static let patience = Duration.seconds(3)
+    private static let firstScrapeTimeout = Duration.seconds(3)
     /// Kubelets that are asked at the same time.
     private static let workersMax = 64
 
@@ -78,7 +78,7 @@ struct UsageRounds: Sendable {
         guard let began = self.began else { return false }
         return self.nodes.allSatisfy { node in
             guard !self.failed.contains(node), self.histories[node]?.node == nil else { return true }
-            return now - began >= (self.histories[node] == nil ? Self.patience : Self.interval)
+            return now - began >= (self.histories[node] == nil ? Self.firstScrapeTimeout : Self.interval)
         }
     }
 }

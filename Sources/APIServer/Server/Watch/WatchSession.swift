@@ -85,9 +85,9 @@ struct WatchSession: Sendable {
         var bookmarked = self.clock.steady()
         let interest = WatchInterest(self.selector, of: self.call)
         while true {
-            let news = try await self.watchCache.next(after: cursor, interest, isForClient: true)
-            for event in news.events { try await self.tell(event, stream) }
-            cursor = news.revision
+            let batch = try await self.watchCache.next(after: cursor, interest, isForClient: true)
+            for event in batch.events { try await self.tell(event, stream) }
+            cursor = batch.revision
             let now = self.clock.steady()
             guard self.options.allowsBookmarks, now - bookmarked > Self.bookmarkInterval else { continue }
             bookmarked = now

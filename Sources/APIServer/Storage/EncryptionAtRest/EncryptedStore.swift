@@ -87,7 +87,7 @@ extension EncryptedStore {
                 do {
                     batch.events[index].previous = try await rules.open(previous)
                 } catch let error as StoreError where error.isOfLostKey {
-                    // Nobody could see it before; that it goes is news to nobody.
+                    // Nobody could see it before, so nobody is told that it goes.
                     batch.events[index].previous = nil
                 }
             }

@@ -11,9 +11,9 @@ struct CacheChange: Sendable {
     /// cancelled.
     func wait() async {
         var cursor = self.cursor
-        while let news = try? await self.watchCache.next(after: cursor, self.interest) {
-            guard !news.events.contains(where: self.concerns) else { return }
-            cursor = news.revision
+        while let batch = try? await self.watchCache.next(after: cursor, self.interest) {
+            guard !batch.events.contains(where: self.concerns) else { return }
+            cursor = batch.revision
         }
     }
 

@@ -45,9 +45,9 @@ struct CacheFollower: Sendable {
         reset(fresh)
         var cursor = page.revision
         while true {
-            let news = try await self.watchCache.next(after: cursor)
-            for event in news.events { change(event.key, try event.current()) }
-            cursor = news.revision
+            let batch = try await self.watchCache.next(after: cursor)
+            for event in batch.events { change(event.key, try event.current()) }
+            cursor = batch.revision
         }
     }
 }

@@ -17,7 +17,7 @@ final class BlobDownload: Sendable {
     private let digest: ImageDigest
     private let size: Int64
     private let path: String
-    private let patience: Duration
+    private let idleTimeout: Duration
     private let clock: any WallClock
     private let onWrite: @Sendable () -> Void
     /// Whatever has come, in all attempts.
@@ -28,14 +28,14 @@ final class BlobDownload: Sendable {
     private let hash = Mutex(SHA256())
 
     /// - Parameters:
-    ///   - patience: how long the host may send nothing.
+    ///   - idleTimeout: how long the host may send nothing.
     ///   - onWrite: told whenever there is more of it in the file.
     init(
         _ connection: RegistryConnection,
         _ digest: ImageDigest,
         size: Int64,
         path: String,
-        patience: Duration = .seconds(60),
+        idleTimeout: Duration = .seconds(60),
         clock: any WallClock,
         onWrite: @escaping @Sendable () -> Void = {}
     ) {
@@ -43,7 +43,7 @@ final class BlobDownload: Sendable {
         self.digest = digest
         self.size = size
         self.path = path
-        self.patience = patience
+        self.idleTimeout = idleTimeout
         self.clock = clock
         self.onWrite = onWrite
     }
@@ -135,10 +135,10 @@ final class BlobDownload: Sendable {
         while true {
             let now = self.arrived.load(ordering: .relaxed)
             guard now != seen else {
-                throw RuntimeError(.unavailable, "\(self.digest): no download progress for \(self.patience)")
+                throw RuntimeError(.unavailable, "\(self.digest): no download progress for \(self.idleTimeout)")
             }
             seen = now
-            try await self.clock.sleep(for: self.patience)
+            try await self.clock.sleep(for: self.idleTimeout)
         }
     }
 }

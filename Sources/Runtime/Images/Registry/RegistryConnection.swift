@@ -12,7 +12,7 @@ final class RegistryConnection: Sendable {
     ]
     private static let redirectsMax = 5
     /// The timeout for a small response, from the request to its last byte.
-    private static let patience = Duration.seconds(60)
+    private static let requestTimeout = Duration.seconds(60)
 
     struct State {
         var clients: [String: HTTPClient] = [:]
@@ -35,7 +35,7 @@ final class RegistryConnection: Sendable {
 
     /// A manifest or index, by tag or digest; the bytes have been checked against the digest if it is one.
     func manifest(_ name: String) async throws -> [UInt8] {
-        let response = try await self.get("manifests/\(name)", accept: Self.manifestTypes, timeout: Self.patience)
+        let response = try await self.get("manifests/\(name)", accept: Self.manifestTypes, timeout: Self.requestTimeout)
         let bytes: [UInt8]
         do {
             bytes = Array(try await response.body.collect(upTo: 4 << 20).readableBytesView)
@@ -113,7 +113,7 @@ final class RegistryConnection: Sendable {
         _ url: HTTPURL,
         _ headers: HTTPHeaders,
         form: String? = nil,
-        timeout: Duration? = RegistryConnection.patience
+        timeout: Duration? = RegistryConnection.requestTimeout
     ) async throws -> HTTPClientResponse {
         let head = HTTPRequestHead(method: form == nil ? "GET" : "POST", path: url.path, headers: headers)
         do {

@@ -80,7 +80,7 @@ final class NodePods: Sendable {
         }
         if known.contains(where: { $0.pod.namespace == namespace && isSuch($0.pod) }) { return true }
         let revisions = Dictionary(known.map { ($0.key, $0.pod.revision) }) { $1 }
-        // Only what is news is looked into: this is asked for each pod that starts.
+        // Only changes are examined, because this runs for each pod that starts.
         for value in try await self.byNode.find(node).values where revisions[value.key] != value.modRevision {
             let pod = Pod(CoreV1.Pod(underlying: try self.byNode.codec.decode(value)))
             if let pod, pod.namespace == namespace, isSuch(pod) { return true }

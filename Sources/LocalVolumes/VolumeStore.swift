@@ -4,7 +4,7 @@ internal import RPC
 
 /// The volumes and snapshots of one node. Every function blocks, may be repeated, and may be cut off at any point; the
 /// caller sees to it that no two work on one item at a time.
-struct VolumeShelf: Sendable {
+struct VolumeStore: Sendable {
     /// Projects far from those that administrators and Kubernetes' kubelet give out.
     private static let projects: ClosedRange<UInt32> = 1 << 30...(1 << 31) - 1
     private static let projectAttemptsMax = 100
@@ -17,7 +17,7 @@ struct VolumeShelf: Sendable {
 
     /// Makes an item, empty or as a copy.
     /// - Parameter sizeBytes: nil for that of the source.
-    func create(_ item: ShelfItem, sizeBytes: Int64?, from source: ShelfItem?) throws -> ShelfRecord {
+    func create(_ item: VolumeStoreItem, sizeBytes: Int64?, from source: VolumeStoreItem?) throws -> VolumeRecord {
         if let found = try item.record() {
             guard found.source == source?.title ?? "" else {
                 throw GRPCStatus(.alreadyExists, "\(item.title) exists, and has another source")
@@ -26,7 +26,7 @@ struct VolumeShelf: Sendable {
             return try sizeBytes.map { try self.expand(item, toBytes: $0) } ?? found
         }
         let least = try source?.requiredRecord().sizeBytes ?? 0
-        let record = ShelfRecord(
+        let record = VolumeRecord(
             sizeBytes: sizeBytes ?? least,
             source: source?.title ?? "",
             created: self.clock.now().nanosecondsSinceEpoch
@@ -46,7 +46,7 @@ struct VolumeShelf: Sendable {
         }
     }
 
-    private func requireRoom(toCopy source: ShelfItem?) throws {
+    private func requireRoom(toCopy source: VolumeStoreItem?) throws {
         try Files.makeRestricted(self.root)
         var disk = try self.system.usage(ofFileSystemAt: self.root)
         let (free, needed) = (disk.availableBytes, source.map { DirectoryUsage.of($0.data).bytes } ?? 0)
@@ -56,7 +56,9 @@ struct VolumeShelf: Sendable {
         throw GRPCStatus(.resourceExhausted, "no space left in \(self.root): \(free) bytes are free\(copy)")
     }
 
-    private func fill(_ item: ShelfItem, _ record: ShelfRecord, from source: ShelfItem?) throws -> ShelfRecord {
+    private func fill(_ item: VolumeStoreItem, _ record: VolumeRecord, from source: VolumeStoreItem?) throws
+        -> VolumeRecord
+    {
         var record = record
         try Files.makeDirectories(item.data, mode: 0o700)
         // Pods run as any user. The directories above keep out the node's own.
@@ -85,7 +87,7 @@ struct VolumeShelf: Sendable {
     }
 
     /// Raises a volume's size; one that is larger stays so.
-    func expand(_ item: ShelfItem, toBytes size: Int64) throws -> ShelfRecord {
+    func expand(_ item: VolumeStoreItem, toBytes size: Int64) throws -> VolumeRecord {
         var record = try item.requiredRecord()
         guard size > record.sizeBytes else { return record }
         record.sizeBytes = size
@@ -95,7 +97,7 @@ struct VolumeShelf: Sendable {
     }
 
     /// Removes an item with its data, which needs no free space. One that is gone is no error.
-    func delete(_ item: ShelfItem) throws {
+    func delete(_ item: VolumeStoreItem) throws {
         let mounts = item.kind == .volume ? try self.system.mountTable().entries : []
         if let mount = mounts.first(where: { $0.root.hasSuffix("/\(item.id)/data") }) {
             throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
@@ -115,7 +117,7 @@ struct VolumeShelf: Sendable {
 
     /// Binds a volume to a pod's directory. A volume that is missing is never made anew here: a database would start
     /// empty only because its disk is not mounted.
-    func publish(_ item: ShelfItem, at target: String, flags: MountFlags) throws {
+    func publish(_ item: VolumeStoreItem, at target: String, flags: MountFlags) throws {
         _ = try item.requiredRecord()
         guard try !self.isMounted(target) else { return }
         try Files.makeDirectories(target, mode: 0o750)

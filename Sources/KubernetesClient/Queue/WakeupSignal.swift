@@ -1,27 +1,27 @@
 package import Core
 internal import Synchronization
 
-/// A wake-up signal on which one task sleeps until another has work for it, or until a deadline. Rings are not lost:
-/// one that comes before the wait ends it at once. Any task may ring; one task waits. Wake-ups may be spurious, so the
-/// caller checks for work again.
+/// A wake-up signal on which one task sleeps until another has work for it, or until a deadline. No signal is lost:
+/// one that comes before the wait ends it at once. Any task may signal; one task waits. Wake-ups may be spurious, so
+/// the caller checks for work again.
 ///
 /// State: `Mutex`; continuations are resumed after it is released.
-package final class Doorbell: Sendable {
+package final class WakeupSignal: Sendable {
     private struct State {
-        var isRung = false
+        var isSignalled = false
         var waiter: CheckedContinuation<Void, Never>?
     }
 
     private let state = Mutex(State())
 
-    /// A bell that is silent.
+    /// Creates one that has not been signalled.
     package init() {}
 
     /// Ends the wait there is, or else the next.
-    package func ring() {
+    package func signal() {
         let waiter = self.state.withLock { state -> CheckedContinuation<Void, Never>? in
             guard let waiter = state.waiter else {
-                state.isRung = true
+                state.isSignalled = true
                 return nil
             }
             state.waiter = nil
@@ -30,13 +30,13 @@ package final class Doorbell: Sendable {
         waiter?.resume()
     }
 
-    /// Sleeps until the bell rings or the task is cancelled.
+    /// Sleeps until a signal comes or the task is cancelled.
     package func wait() async {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let isOver = self.state.withLock { state -> Bool in
-                    if state.isRung || Task.isCancelled {
-                        state.isRung = false
+                    if state.isSignalled || Task.isCancelled {
+                        state.isSignalled = false
                         return true
                     }
                     state.waiter = continuation
@@ -45,17 +45,17 @@ package final class Doorbell: Sendable {
                 if isOver { continuation.resume() }
             }
         } onCancel: {
-            self.ring()
+            self.signal()
         }
     }
 
-    /// Sleeps until the bell rings, `duration` has passed, or the task is cancelled.
+    /// Sleeps until a signal comes, `duration` has passed, or the task is cancelled.
     package func wait(atMost duration: Duration, on clock: any WallClock) async {
         guard duration > .zero else { return }
         await self.wait { try await clock.sleep(for: duration) }
     }
 
-    /// Sleeps until the bell rings, the clock's next tick of `interval` comes, or the task is cancelled.
+    /// Sleeps until a signal comes, the clock's next tick of `interval` comes, or the task is cancelled.
     package func wait(orTickEvery interval: Duration, on clock: any WallClock) async {
         await self.wait { try await clock.tick(every: interval) }
     }

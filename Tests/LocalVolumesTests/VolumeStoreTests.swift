@@ -10,7 +10,7 @@ import Wire
 @testable import LocalVolumes
 
 /// The driver's volumes and snapshots, in a real directory.
-final class VolumeShelfTests {
+final class VolumeStoreTests {
     /// A directory on a file system with project quotas, which takes a kernel that has them and a disk to spare.
     private static let quotaDirectory = ProcessInfo.processInfo.environment["MARTLET_QUOTA_DIRECTORY"]
 
@@ -126,17 +126,17 @@ final class VolumeShelfTests {
         let data = try await self.create("a")
         let system = RecordingSystemCalls()
         system.setMountTable(MountTable(parsing: Array("1 1 8:0 \(data) /pod rw - ext4 /dev/a rw".utf8)))
-        let shelf = VolumeShelf(root: self.root, system: system, clock: SystemWallClock()) { false }
-        #expect(await self.code { try shelf.delete(self.driver.item(.volume, "a")) } == .failedPrecondition)
+        let store = VolumeStore(root: self.root, system: system, clock: SystemWallClock()) { false }
+        #expect(await self.code { try store.delete(self.driver.item(.volume, "a")) } == .failedPrecondition)
         #expect(Files.exists(data))
         let missing = try self.driver.item(.volume, "b")
-        #expect(await self.code { try shelf.publish(missing, at: self.root + "/pod", flags: []) } == .notFound)
+        #expect(await self.code { try store.publish(missing, at: self.root + "/pod", flags: []) } == .notFound)
         #expect(system.calls.isEmpty)
     }
 
     @Test func aSourceCanBeMountedButNotDeletedWhileItIsCopied() async throws {
         let (source, copy) = (try self.driver.item(.volume, "a"), try self.driver.item(.volume, "b"))
-        let operations = ShelfOperations()
+        let operations = VolumeOperations()
         let (started, start) = AsyncStream.makeStream(of: Void.self)
         let end = DispatchSemaphore(value: 0)
         async let copying: Void = operations.run(writing: copy, reading: source, isLengthy: true) {

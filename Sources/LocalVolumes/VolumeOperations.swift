@@ -7,20 +7,20 @@ internal import Synchronization
 /// whose time is up asks again until a long copy has ended.
 ///
 /// State: `Mutex`.
-final class ShelfOperations: Sendable {
+final class VolumeOperations: Sendable {
     /// Copies and deletions may take hours, and never get the last thread: pods have to start meanwhile.
     private static let lengthyMax = 3
 
     private struct State {
-        var written: Set<ShelfItem> = []
+        var written: Set<VolumeStoreItem> = []
         /// Once for each reader.
-        var read: [ShelfItem] = []
+        var read: [VolumeStoreItem] = []
         var lengthy = 0
     }
 
     /// Started at first use: most nodes never have a volume.
     private static let threads: NIOThreadPool = {
-        let threads = NIOThreadPool(numberOfThreads: ShelfOperations.lengthyMax + 1)
+        let threads = NIOThreadPool(numberOfThreads: VolumeOperations.lengthyMax + 1)
         threads.start()
         return threads
     }()
@@ -32,8 +32,8 @@ final class ShelfOperations: Sendable {
     ///   - written: the item that it makes, changes or removes.
     ///   - read: the item that must stay meanwhile.
     func run<T: Sendable>(
-        writing written: ShelfItem? = nil,
-        reading read: ShelfItem? = nil,
+        writing written: VolumeStoreItem? = nil,
+        reading read: VolumeStoreItem? = nil,
         isLengthy: Bool = false,
         _ body: @escaping @Sendable () throws -> T
     ) async throws -> T {
@@ -57,7 +57,7 @@ final class ShelfOperations: Sendable {
         }
     }
 
-    private func end(written: ShelfItem?, read: ShelfItem?, isLengthy: Bool) {
+    private func end(written: VolumeStoreItem?, read: VolumeStoreItem?, isLengthy: Bool) {
         self.state.withLock { state in
             if let written { state.written.remove(written) }
             if let place = state.read.firstIndex(where: { $0 == read }) { state.read.remove(at: place) }
@@ -65,7 +65,7 @@ final class ShelfOperations: Sendable {
         }
     }
 
-    private static func pending(_ item: ShelfItem) -> GRPCStatus {
+    private static func pending(_ item: VolumeStoreItem) -> GRPCStatus {
         GRPCStatus(.aborted, "an operation on \(item.title) is under way")
     }
 }

@@ -1,5 +1,5 @@
 /// A runtime event for one container or sandbox, sent as it happens.
-struct RuntimeNews: Hashable, Sendable {
+struct RuntimeEvent: Hashable, Sendable {
     /// The steps of its life.
     enum Step: Hashable, Sendable { case created, started, stopped, deleted }
 

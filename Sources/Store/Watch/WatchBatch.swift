@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// Changes that were made known together, for all watchers of one range: what is made of them for one of the watchers
 /// is there for the others.
-final class WatchNews: Sendable {
+final class WatchBatch: Sendable {
     /// The watch ID and options that a response depends on beside the events.
     struct Variant: Hashable {
         var watch: Int64
@@ -25,7 +25,7 @@ final class WatchNews: Sendable {
     }
 
     /// The answer for one kind of watcher, made when the first one asks; nil if there is nothing to say to it.
-    func frame(_ variant: Variant, _ make: (WatchNews) -> ByteBuffer?) -> ByteBuffer? {
+    func frame(_ variant: Variant, _ make: (WatchBatch) -> ByteBuffer?) -> ByteBuffer? {
         self.frames.withLock { frames in
             if let known = frames[variant] { return known }
             let frame = make(self)

@@ -2,7 +2,7 @@ internal import Linux
 internal import RPC
 
 /// A volume or a snapshot on the disk, whether it exists or not. It exists from the moment its record does.
-struct ShelfItem: Hashable, Sendable {
+struct VolumeStoreItem: Hashable, Sendable {
     enum Kind: String, Sendable {
         case volume, snapshot
     }
@@ -31,7 +31,7 @@ struct ShelfItem: Hashable, Sendable {
     var title: String { "\(self.kind) \(self.id)" }
 
     /// Nil if it does not exist. Blocking.
-    func record() throws -> ShelfRecord? {
+    func record() throws -> VolumeRecord? {
         let bytes: [UInt8]
         do {
             bytes = try Files.read(self.recordPath, upTo: 4096)
@@ -39,19 +39,19 @@ struct ShelfItem: Hashable, Sendable {
             if error.isNotFound { return nil }
             throw error
         }
-        guard let record = ShelfRecord(text: String(decoding: bytes, as: UTF8.self)) else {
+        guard let record = VolumeRecord(text: String(decoding: bytes, as: UTF8.self)) else {
             throw GRPCStatus(.internal, "\(self.recordPath) is damaged")
         }
         return record
     }
 
     /// The record of one that has to exist. Blocking.
-    func requiredRecord() throws -> ShelfRecord {
+    func requiredRecord() throws -> VolumeRecord {
         guard let record = try self.record() else {
             throw GRPCStatus(.notFound, "\(self.title) does not exist: there is no \(self.recordPath)")
         }
         return record
     }
 
-    func save(_ record: ShelfRecord) throws { try Files.replace(self.recordPath, with: Array(record.text.utf8)) }
+    func save(_ record: VolumeRecord) throws { try Files.replace(self.recordPath, with: Array(record.text.utf8)) }
 }

@@ -1,5 +1,5 @@
 /// The record of a volume or a snapshot: lines of `name=value` beside its data.
-struct ShelfRecord: Hashable, Sendable {
+struct VolumeRecord: Hashable, Sendable {
     var sizeBytes: Int64
     /// The volume or snapshot that it was copied from; empty for one that began empty.
     var source = ""
@@ -13,7 +13,7 @@ struct ShelfRecord: Hashable, Sendable {
     }
 }
 
-extension ShelfRecord {
+extension VolumeRecord {
     /// Nil if the text is damaged. Names that a later version has added are ignored.
     init?(text: String) {
         var values: [Substring: String] = [:]

@@ -5,21 +5,21 @@ import Testing
 @testable import Kubelet
 
 /// When a pod has to ask the runtime what became of it.
-struct RuntimeNewsTests {
+struct RuntimeEventTests {
     private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
 
-    private static func news(_ id: String, _ steps: RuntimeNews.Step...) -> [PodInput] {
-        steps.map { .runtimeChanged(RuntimeNews(id: id, step: $0)) }
+    private static func events(_ id: String, _ steps: RuntimeEvent.Step...) -> [PodInput] {
+        steps.map { .runtimeChanged(RuntimeEvent(id: id, step: $0)) }
     }
 
     @Test func whatIsKnownNeedsNoLook() {
         let wanted = makePod("a")
         var pod = SimulatedPod(wanted)
         #expect(pod.looks == 1)
-        for input in Self.news("s0", .created, .started) + Self.news("c1", .created, .started) { pod.feed(input) }
+        for input in Self.events("s0", .created, .started) + Self.events("c1", .created, .started) { pod.feed(input) }
         #expect(pod.looks == 1)
         pod.feed(.desired(wanted.deleted(grace: 1)))
-        for input in Self.news("c1", .stopped, .deleted) + Self.news("s0", .stopped, .deleted) { pod.feed(input) }
+        for input in Self.events("c1", .stopped, .deleted) + Self.events("s0", .stopped, .deleted) { pod.feed(input) }
         #expect(pod.looks == 1)
         #expect(pod.machine.isFinished)
     }
@@ -29,7 +29,7 @@ struct RuntimeNewsTests {
         var container = pod.runtime.containers[0]
         container.state = .exited
         pod.runtime.merge(container)
-        pod.feed(.runtimeChanged(RuntimeNews(id: container.id, step: .stopped)))
+        pod.feed(.runtimeChanged(RuntimeEvent(id: container.id, step: .stopped)))
         #expect(pod.looks == 2)
         #expect(pod.status.phase == "Succeeded")
     }
@@ -46,15 +46,15 @@ struct RuntimeNewsTests {
         #expect(looks(after: [.desired(machine.pod)]) == 1)
         #expect(looks(after: [.observed(.success(PodObservation())), .volumesMounted(.success(nil))]) == 0)
         #expect(machine.sandboxes.isStarting)
-        #expect(looks(after: Self.news("s0", .created, .started)) == 0)
+        #expect(looks(after: Self.events("s0", .created, .started)) == 0)
         let sandbox = ObservedSandbox(id: "s0", attempt: 0, isReady: true, createdAt: Self.now)
         let image = PulledImage(reference: "sha256:1")
         #expect(looks(after: [.sandboxStarted(.success(sandbox))]) == 0)
         #expect(looks(after: [.imageInspected(container: "a", .success(image))]) == 0)
         #expect(machine.containers.tracks["a"]?.isStarting == true)
-        #expect(looks(after: Self.news("c1", .created, .started)) == 0)
+        #expect(looks(after: Self.events("c1", .created, .started)) == 0)
         // Its end is nothing that the start's answer is sure to tell.
-        #expect(looks(after: Self.news("c1", .stopped)) == 1)
+        #expect(looks(after: Self.events("c1", .stopped)) == 1)
     }
 
     @Test func aStartIsToldInOneWrite() {
