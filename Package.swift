@@ -28,10 +28,25 @@ let deque = Target.Dependency.product(name: "DequeModule", package: "swift-colle
 let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 
-func library(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+/// The folders of Sources/ that hold Swift libraries, from the ground up.
+enum Layer: String {
+    case values = "Values"
+    case engines = "Engines"
+    case drivers = "Drivers"
+    case platform = "Platform"
+    case components = "Components"
+    case assembly = "Assembly"
+}
+
+func systemLibrary(_ name: String, pkgConfig: String, apt: String) -> Target {
+    .systemLibrary(name: name, path: "Sources/C/\(name)", pkgConfig: pkgConfig, providers: [.apt([apt])])
+}
+
+func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
     let settings = strict + (optimizedForSize.contains(name) ? [size] : [])
-    return .target(name: name, dependencies: dependencies, exclude: readme(name), swiftSettings: settings)
+    let path = "Sources/\(layer.rawValue)/\(name)"
+    return .target(name: name, dependencies: dependencies, path: path, exclude: readme(name), swiftSettings: settings)
 }
 
 /// These spend their time waiting for the API server, the kernel or other programs. Less inlining makes them smaller
@@ -51,6 +66,7 @@ func program(_ name: String, _ dependencies: [Target.Dependency], releaseFlags: 
     .executableTarget(
         name: name,
         dependencies: dependencies,
+        path: "Sources/Programs/\(name)",
         swiftSettings: strict,
         linkerSettings: [linker, .unsafeFlags(compact + releaseFlags, .when(configuration: .release))]
     )
@@ -107,13 +123,13 @@ let package = Package(
     ],
     targets: [
         // Layer 0: C
-        .systemLibrary(name: "CNGHTTP2", pkgConfig: "libnghttp2", providers: [.apt(["libnghttp2-dev"])]),
-        .systemLibrary(name: "CProtobufC", pkgConfig: "libprotobuf-c", providers: [.apt(["libprotobuf-c-dev"])]),
-        .systemLibrary(name: "CLMDB", pkgConfig: "lmdb", providers: [.apt(["liblmdb-dev"])]),
-        .systemLibrary(name: "CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]),
-        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CYAML", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
-        .systemLibrary(name: "CCrypt", pkgConfig: "libcrypt", providers: [.apt(["libcrypt-dev"])]),
+        systemLibrary("CNGHTTP2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
+        systemLibrary("CProtobufC", pkgConfig: "libprotobuf-c", apt: "libprotobuf-c-dev"),
+        systemLibrary("CLMDB", pkgConfig: "lmdb", apt: "liblmdb-dev"),
+        systemLibrary("CArchive", pkgConfig: "libarchive", apt: "libarchive-dev"),
+        systemLibrary("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
+        systemLibrary("CYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev"),
+        systemLibrary("CCrypt", pkgConfig: "libcrypt", apt: "libcrypt-dev"),
         .target(
             name: "CDescriptors",
             dependencies: ["CProtobufC"],
@@ -127,30 +143,35 @@ let package = Package(
             publicHeadersPath: "include",
             cSettings: [.headerSearchPath(".")]
         ),
-        .target(name: "CLinux"),
-        .target(name: "CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
-        .target(name: "CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
+        .target(name: "CLinux", path: "Sources/C/CLinux"),
+        .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
+        .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
-        library("Core", []),
-        library("CEL", ["Core"]),
-        library("Wire", ["CProtobufC", "CMessages", "Core"]),
-        library("KubernetesAPI", ["CYAML", "Core", "CEL", "Wire"]),
+        library(.values, "Core", []),
+        library(.values, "CEL", ["Core"]),
+        library(.values, "Wire", ["CProtobufC", "CMessages", "Core"]),
+        library(.values, "KubernetesAPI", ["CYAML", "Core", "CEL", "Wire"]),
         // Layer 2: engines
-        library("HTTP2", ["CNGHTTP2", "Core", nio]),
-        library("Streams", ["CZlib", "Core", nio, crypto]),
-        library("Raft", ["Core", deque]),
-        library("MVCC", ["Core", "Wire", deque, heap]),
-        library("DNSMessages", ["Core"]),
+        library(.engines, "HTTP2", ["CNGHTTP2", "Core", nio]),
+        library(.engines, "Streams", ["CZlib", "Core", nio, crypto]),
+        library(.engines, "Raft", ["Core", deque]),
+        library(.engines, "MVCC", ["Core", "Wire", deque, heap]),
+        library(.engines, "DNSMessages", ["Core"]),
         // Layer 3: drivers
-        library("Linux", ["CLinux", "Core"]),
-        library("Signals"),
-        library("Identity", ["Core", "KubernetesAPI", crypto, x509, jwt]),
-        library("Transport", ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]),
-        library("RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
-        library("Archives", ["CArchive", "Core", "Linux", crypto]),
-        library("Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
+        library(.drivers, "Linux", ["CLinux", "Core"]),
+        library(.drivers, "Signals"),
+        library(.drivers, "Identity", ["Core", "KubernetesAPI", crypto, x509, jwt]),
+        library(
+            .drivers,
+            "Transport",
+            ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]
+        ),
+        library(.drivers, "RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
+        library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
+        library(.drivers, "Storage", ["CLMDB", "CLinux", "Core", "Raft", "MVCC"]),
         // Layer 4: platform
         library(
+            .platform,
             "Store",
             [
                 "CCrypt", "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage",
@@ -158,11 +179,13 @@ let package = Package(
             ]
         ),
         library(
+            .platform,
             "KubernetesClient",
             ["Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
         ),
         // Layer 5: components
         library(
+            .components,
             "APIServer",
             [
                 "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Identity", "Transport", "RPC", "Store",
@@ -170,14 +193,17 @@ let package = Package(
             ]
         ),
         library(
+            .components,
             "Scheduler",
             ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", nio, logging, deque, heap]
         ),
         library(
+            .components,
             "Controllers",
             ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "RPC", "KubernetesClient", logging]
         ),
         library(
+            .components,
             "Kubelet",
             [
                 "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", nio,
@@ -185,33 +211,38 @@ let package = Package(
             ]
         ),
         library(
+            .components,
             "Runtime",
             [
                 "CTOML", "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
                 nioPosix, crypto, logging,
             ]
         ),
-        library("Shim", ["Core", "Wire", "Linux"]),
+        library(.components, "Shim", ["Core", "Wire", "Linux"]),
         library(
+            .components,
             "Proxy",
             ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
         ),
         library(
+            .components,
             "DNS",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "KubernetesClient", nio, nioPosix,
                 logging,
             ]
         ),
-        library("Balancer", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]),
-        library("CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]),
+        library(.components, "Balancer", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]),
+        library(.components, "CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]),
         library(
+            .components,
             "Ingress",
             ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix, x509, logging]
         ),
-        library("LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
-        // Layer 6: faces
+        library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
+        // Layer 6: assembly
         library(
+            .assembly,
             "Bootstrap",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
@@ -221,13 +252,14 @@ let package = Package(
             ]
         ),
         library(
+            .assembly,
             "CommandLineTool",
             [
                 "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Signals", "Identity", "Transport",
                 "Archives", "KubernetesClient", nio, nioPosix, arguments, logging,
             ]
         ),
-        // Layer 7: executables
+        // Layer 7: programs
         program("martlet", ["Bootstrap", "CommandLineTool"]),
         program("mctl", ["CommandLineTool"]),
         // There is one such process a pod. At a fixed address its 3 MB of tables need no relocation, so that they stay

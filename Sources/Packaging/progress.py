@@ -17,7 +17,7 @@ NOISE = re.compile(r"Building for|Computing|Computed|Creating working|Working co
 
 def main():
     modules = {folder.name: sum(file.stat().st_size for file in folder.rglob("*.swift"))
-               for folder in pathlib.Path("Sources").iterdir()}
+               for folder in pathlib.Path("Sources").glob("*/*")}
     total = sum(modules.values())
     is_first = not pathlib.Path(".build/debug/martlet").exists()
     start, files, compiled, done, shown = None, 0, 0, 0, -1

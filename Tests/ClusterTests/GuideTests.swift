@@ -94,10 +94,10 @@ struct GuideTests {
 
     @Test func linksLeadToFilesAndEveryPageIsListed() throws {
         let pages = try Self.pages()
-        let modules = try FileManager.default.contentsOfDirectory(atPath: Self.root.appending(path: "Sources").path)
+        let modules = try FileManager.default.subpathsOfDirectory(atPath: Self.root.appending(path: "Sources").path)
         let paths =
             ["README.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"] + pages.map { "\(Self.guide)/\($0).md" }
-            + modules.map { "Sources/\($0)/README.md" }
+            + modules.filter { $0.hasSuffix("/README.md") }.map { "Sources/\($0)" }
         for path in paths {
             let folder = Self.root.appending(path: path).deletingLastPathComponent()
             for link in ((try? Self.text(path)) ?? "").matches(of: /\]\(([^)#:]+\.md)[)#]/) {

@@ -7,7 +7,7 @@ struct APIServerPartsTests {
     @Test func foldersNameOnlyTypesOfThoseBefore() throws {
         let sources = SourceTree.sources.filter { $0.target == "APIServer" && !$0.path.hasSuffix("/Exports.swift") }
         let files = try sources.map { file in
-            let rank = Self.folders.firstIndex { file.path.hasPrefix("Sources/APIServer/\($0)/") }
+            let rank = Self.folders.firstIndex { file.path.hasPrefix("Sources/Components/APIServer/\($0)/") }
             return (file: file, rank: try #require(rank, "\(file.path)"))
         }
         let ranks = Dictionary(files.flatMap { file, rank in file.types.map { ($0, rank) } }, uniquingKeysWith: max)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Strings are compared and searched by their bytes (`Sources/Core/README.md`).
+/// Strings are compared and searched by their bytes (`Sources/Values/Core/README.md`).
 struct ByteWiseTextTests {
     /// The beginnings of the mangled names of the standard library's operations that go by grapheme clusters or by
     /// canonical equivalence.
@@ -43,7 +43,9 @@ struct ByteWiseTextTests {
 
     /// Validation and Pod Security see text before anything has restricted it to ASCII.
     @Test func setsOfUnvalidatedTextKeepAllElements() {
-        let folders = ["Sources/KubernetesAPI/Validation/", "Sources/APIServer/Admission/PodSecurity/"]
+        let folders = [
+            "Sources/Values/KubernetesAPI/Validation/", "Sources/Components/APIServer/Admission/PodSecurity/",
+        ]
         let found = Self.files.filter { folders.contains(where: $0.path.hasPrefix) }.flatMap { file in
             file.code.filter { $0.text.contains("Set<String>") }.map { "\(file.path):\($0.number)" }
         }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The table of controllers in `Sources/Controllers/README.md`.
+/// The table of controllers in `Sources/Components/Controllers/README.md`.
 struct ControllerTableTests {
     /// The names that kube-controller-manager 1.32 takes for `--controllers`, without their suffix.
     private static let upstream = """
@@ -19,7 +19,7 @@ struct ControllerTableTests {
 
     @Test func everyControllerHasATestOrAReason() throws {
         let text = try String(
-            contentsOf: SourceTree.root.appending(path: "Sources/Controllers/README.md"),
+            contentsOf: SourceTree.root.appending(path: "Sources/Components/Controllers/README.md"),
             encoding: .utf8
         )
         let rows = text.split(separator: "\n").filter { $0.hasPrefix("| ") }.dropFirst().map { line in
@@ -30,7 +30,7 @@ struct ControllerTableTests {
             try #require(row.count == 3 && !row[2].isEmpty, "\(row)")
             guard row[1] != "none" else { continue }
             // A folder of this target, or another target.
-            let folders = ["Sources/Controllers/\(row[1])/", "Sources/\(row[1])/"]
+            let folders = ["Sources/Components/Controllers/\(row[1])/", "Sources/Components/\(row[1])/"]
             #expect(SourceTree.sources.contains { folders.contains(where: $0.path.hasPrefix) }, "\(row)")
             let names = row[2].split(separator: ".")
             let suites = SourceTree.tests.filter { $0.path.hasSuffix("/\(names[0]).swift") }

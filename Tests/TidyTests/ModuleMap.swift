@@ -6,6 +6,9 @@ enum ModuleMap {
         var column: Int
     }
 
+    /// The folder of each layer in `Sources/`.
+    static let folders = ["C", "Values", "Engines", "Drivers", "Platform", "Components", "Assembly", "Programs"]
+
     static let layers: [[String]] = [
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",

@@ -3,13 +3,13 @@ import Foundation
 /// The repository's Swift files, read once.
 enum SourceTree {
     struct File: Sendable {
-        /// From the repository's root: `Sources/Core/Instant.swift`.
+        /// From the repository's root: `Sources/Values/Core/Instant.swift`.
         var path: String
         var lines: [String]
 
         /// The target the file belongs to: `Core`.
         var target: String {
-            String(self.path.split(separator: "/").dropFirst().first ?? "")
+            String(self.path.split(separator: "/").dropFirst(self.path.hasPrefix("Sources/") ? 2 : 1).first ?? "")
         }
 
         /// Each line's number and code, without what follows `//`.

@@ -15,8 +15,19 @@ struct TidyTests {
     private static let sleepsMax = 14
 
     @Test func filesAreFound() {
-        #expect(SourceTree.sources.contains { $0.path == "Sources/Core/Instant.swift" })
+        #expect(SourceTree.sources.contains { $0.path == "Sources/Values/Core/Instant.swift" })
         #expect(SourceTree.tests.contains { $0.path == "Tests/TidyTests/TidyTests.swift" })
+    }
+
+    @Test func eachTargetLiesInTheFolderOfItsLayer() throws {
+        func entries(of folder: String) throws -> Set<String> {
+            Set(try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.appending(path: folder).path))
+        }
+        #expect(try entries(of: "Sources") == Set(ModuleMap.folders + ["Guide.docc", "Packaging"]))
+        for (folder, targets) in zip(ModuleMap.folders, ModuleMap.layers) {
+            // CMessages lies in Generated/.
+            #expect(try entries(of: "Sources/\(folder)") == Set(targets).subtracting(["CMessages"]))
+        }
     }
 
     @Test func importsPointDown() {
@@ -31,18 +42,16 @@ struct TidyTests {
 
     /// A dependency that nobody imports makes its target wait for it, and be built anew whenever it changes.
     @Test func declaredDependenciesAreImported() throws {
-        let manifest = try String(contentsOf: SourceTree.root.appending(path: "Package.swift"), encoding: .utf8)
+        let manifest = try Self.manifest()
         let products = manifest.matches(of: /let (\w+) = Target\.Dependency\.product\(name: "(\w+)"/)
-        let targets = manifest.matches(of: /(?:library|program|tests)\(\s*"([\w-]+)",\s*\[([^\]]*)\]/)
-        try #require(!targets.isEmpty)
+        let targets = Self.declaredDependencies(in: manifest)
+        try #require(targets["Wire"]?.contains("Core") == true)
         let files = Dictionary(grouping: SourceTree.sources + SourceTree.tests, by: \.target)
-        for target in targets {
-            let lines = files[String(target.1), default: []].flatMap(\.code)
+        for (target, dependencies) in targets {
+            let lines = files[target, default: []].flatMap(\.code)
             let imported = Set(lines.compactMap { Self.importedModule($0.text) })
-            let declared = SourceTree.words(in: target.2).map { name in
-                String(products.first { $0.1 == name }?.2 ?? name)
-            }
-            #expect(declared.filter { !imported.contains($0) } == [], "\(target.1)")
+            let declared = dependencies.map { name in products.first { $0.1 == name }.map { String($0.2) } ?? name }
+            #expect(declared.filter { !imported.contains($0) } == [], "\(target)")
         }
     }
 
@@ -83,7 +92,7 @@ struct TidyTests {
     /// Benchmarks keep their stopwatches: they measure real time by nature.
     @Test func timeAboveTheDriversGoesThroughTheClockPort() {
         let files = SourceTree.sources.filter { file in
-            (ModuleMap.places[file.target]?.layer ?? 0) > 3 && !file.path.hasPrefix("Sources/Bootstrap/Bench/")
+            (ModuleMap.places[file.target]?.layer ?? 0) > 3 && !file.path.hasPrefix("Sources/Assembly/Bootstrap/Bench/")
         }
         let found = files.flatMap { file in
             file.code.compactMap { number, text in
@@ -118,6 +127,18 @@ struct TidyTests {
             }
         }
         #expect(found.isEmpty, "no `// SAFETY:` line above:\n\(found.joined(separator: "\n"))")
+    }
+
+    private static func manifest() throws -> String {
+        try String(contentsOf: SourceTree.root.appending(path: "Package.swift"), encoding: .utf8)
+    }
+
+    /// The direct dependencies of each target. Products of other packages have the names of the manifest's constants.
+    private static func declaredDependencies(in manifest: String) -> [String: [String]] {
+        let targets = manifest.matches(of: /(?:library|program|tests)\(\s*(?:\.\w+,\s*)?"([\w-]+)",\s*\[([^\]]*)\]/)
+        return Dictionary(
+            uniqueKeysWithValues: targets.map { (String($0.1), SourceTree.words(in: $0.2).map { String($0) }) }
+        )
     }
 
     /// The module that a line imports: `package import Core` gives `Core`.

@@ -11,6 +11,8 @@ import tarfile
 from collections import Counter, defaultdict
 from pathlib import Path
 
+# Older commits have no folders for the layers.
+LAYER = "((C|Values|Engines|Drivers|Platform|Components|Assembly|Programs)/)?"
 ENGINES = "(HTTP2|Streams|Raft|MVCC|DNSMessages)"
 COMPONENTS = "(KubernetesClient|APIServer|Scheduler|Controllers|Kubelet|Runtime|Shim|Proxy|DNS)"
 TINY_LINES_MAX = 40
@@ -77,8 +79,8 @@ def unused_dependencies(code):
     manifest = select(code, "Package.swift")
     products = dict(find(r'let (\w+) = Target.Dependency.product\(name: "(\w+)"', manifest))
     unused = 0
-    for target, declared in find(r'(?:library|program|tests)\(\s*"([\w-]+)",\s*\[([^\]]*)\]', manifest):
-        files = select(code, f"(Sources|Tests)/{target}/")
+    for target, declared in find(r'(?:library|program|tests)\(\s*(?:\.\w+,\s*)?"([\w-]+)",\s*\[([^\]]*)\]', manifest):
+        files = select(code, f"(Sources/{LAYER}|Tests/){target}/")
         imported = find(r"^[@\w ]*\bimport (?:(?:struct|class|enum|func) )?(\w+)", files)
         unused += sum(products.get(name, name) not in imported for name in re.findall(r"[\w-]+", declared))
     return unused
@@ -87,7 +89,7 @@ def unused_dependencies(code):
 def measure(files):
     code = {path: re.sub(r"(?<!\S)//.*", "", text) for path, text in select(files, r".*\.swift$").items()}
     sources = select(code, "Sources/")
-    engines = select(sources, f"Sources/{ENGINES}/")
+    engines = select(sources, f"Sources/{LAYER}{ENGINES}/")
     openers = Counter(find(r"^ */// (\w*).*\n(?: *///.*\n)*", select(files, "Sources/")))
     questions = "What Who Whether Where When Which How Why".split()
     stored = r"^    (?:private(?:\(set\))? )?var \w+[^{\n]*$"
@@ -102,8 +104,8 @@ def measure(files):
     yield "RuntimeEngine's lines", lines(select(sources, ".*/RuntimeEngine[+.]"))
     yield "preconditions in engines", len(find(r"\bprecondition(?:Failure)?\(", engines))
     yield "test lines for each line of engine", f"{lines(select(files, f'Tests/{ENGINES}Tests/')) / lines(engines):.2f}"
-    for name, targets in ("components", COMPONENTS), ("Store", "Store"), ("faces", "(Bootstrap|CommandLineTool)"):
-        yield f"ContinuousClock in {name}", len(find("ContinuousClock", select(sources, f"Sources/{targets}/")))
+    for name, targets in ("components", COMPONENTS), ("Store", "Store"), ("assembly", "(Bootstrap|CommandLineTool)"):
+        yield f"ContinuousClock in {name}", len(find("ContinuousClock", select(sources, f"Sources/{LAYER}{targets}/")))
     yield "sleeps in tests' Swift code", len(find(sleep, select(code, "Tests/")))
     yield f"files of up to {TINY_LINES_MAX} lines with one user", tiny_files(sources)
     yield "declared dependencies that are not imported", unused_dependencies(code)

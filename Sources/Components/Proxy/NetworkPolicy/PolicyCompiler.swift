@@ -1,0 +1,164 @@
+package import Core
+internal import KubernetesAPI
+
+/// Compiles policies into one node's nftables table. Pure; `Sources/Components/Proxy/README.md` shows the table.
+package struct PolicyCompiler: Sendable {
+    /// The node's own DNS server, which policies see as the pods `k8s-app=kube-dns` of `kube-system` at port 53.
+    package struct DNSEndpoint: Sendable {
+        let service: IPAddress
+        let address: IPAddress
+        let port: Int
+
+        /// - Parameter service: the ClusterIP that leads to `address` and `port`.
+        package init(service: IPAddress, address: IPAddress, port: Int) {
+            self.service = service
+            self.address = address
+            self.port = port
+        }
+    }
+
+    private static let dnsPod = PolicyPod.Identity(
+        namespace: "kube-system",
+        labels: ["k8s-app": "kube-dns"],
+        ports: [.init(transport: .udp, text: "dns"): [53], .init(transport: .tcp, text: "dns-tcp"): [53]]
+    )
+
+    let tableName: String
+    let nodeName: String
+    /// One for each family of the cluster.
+    private let nodePodRanges: [CIDR]
+    private let bridge: String
+    /// Nil on a node that serves no DNS.
+    package var dns: DNSEndpoint?
+    /// True if the cluster has AdminNetworkPolicies (`--admin-network-policy`).
+    package var hasAdminPolicies = false
+
+    /// - Parameter bridge: the name of the link that the node's pods are behind.
+    package init(tableName: String, nodeName: String, nodePodRanges: [CIDR], bridge: String) {
+        self.tableName = tableName
+        self.nodeName = nodeName
+        self.nodePodRanges = nodePodRanges
+        self.bridge = bridge
+    }
+
+    /// The table for `inputs`, and for the sandboxes that the node's runtime has.
+    /// - Parameter didRefuse: told of each namespace whose policies are too large, and allow nothing in a direction.
+    package func table(
+        for inputs: PolicyInputs,
+        attached: [AttachedPod] = [],
+        didRefuse: (_ namespace: String) -> Void = { _ in }
+    ) -> NftTable {
+        let ranges = RangeSet(self.nodePodRanges.flatMap(\.policyAddresses.ranges))
+        var (all, local): ([PolicyPod.Identity: [PolicyAddress]], [PolicyPod.Identity: [PolicyAddress]]) = ([:], [:])
+        for (address, identity) in inputs.owners(on: self.nodeName, ranges: ranges, attached: attached) {
+            all[identity, default: []].append(address)
+            if ranges.contains(address) { local[identity, default: []].append(address) }
+        }
+        var table = NftTable(name: self.tableName, family: .inet)
+        table.chains = self.hookChains
+        for direction in ParsedPolicy.Direction.allCases {
+            let isolation = PodIsolation(direction, of: local, inputs: inputs)
+            for namespace in isolation.excessive { didRefuse(namespace) }
+            // The baseline is for the pods that no NetworkPolicy isolates, so that it may come before those as well.
+            let open = Set(isolation.open)
+            let tiers = AdminPolicy.Tier.allCases.map { tier in
+                let subjects = tier == .admin ? local : local.filter { $0.value.contains(where: open.contains) }
+                return (tier: tier, rules: AdminRules(tier, for: direction, of: subjects, inputs: inputs))
+            }
+            for range in self.nodePodRanges {
+                let words = PolicyWords(direction: direction, family: range.family)
+                var chains: [String] = []
+                for (tier, rules) in tiers where !rules.groups.isEmpty {
+                    var writer = AdminWriter(rules, tier: tier, words: words, table: table)
+                    writer.write(peers: all)
+                    table = writer.table
+                    chains.append(writer.name)
+                }
+                var writer = IsolationWriter(isolation, words: words, table: table)
+                writer.write(peers: all, after: chains)
+                table = writer.table
+                guard direction == .egress else { continue }
+                let hairpins = words.texts(local.values.joined()).map { "\($0) . \($0)" }
+                let pairs = "\(words.addressType) . \(words.addressType)"
+                table.collections["hairpins\(words.suffix)"] = .init(setOf: pairs, Set(hairpins))
+                guard let dns = self.dns, dns.address.family == range.family else { continue }
+                let verdicts = Self.dnsClients(of: dns, in: range, isolation: isolation, tiers: tiers.map(\.rules))
+                table.collections["dns-clients"] = .init(mapOf: "\(words.addressType) . inet_proto : verdict", verdicts)
+            }
+        }
+        return table
+    }
+
+    /// The verdict on each pod's queries to the DNS server, by protocol. An isolated pod without one is left to the
+    /// rules for the node's address.
+    private static func dnsClients(
+        of dns: DNSEndpoint,
+        in range: CIDR,
+        isolation: PodIsolation,
+        tiers: [AdminRules]
+    ) -> [String: String] {
+        let words = PolicyWords(direction: .egress, family: range.family)
+        var verdicts: [String: String] = [:]
+        func decide(_ addresses: [PolicyAddress], _ verdict: (PolicyPorts.Transport) -> String?) {
+            for transport in [PolicyPorts.Transport.udp, .tcp] {
+                guard let verdict = verdict(transport) else { continue }
+                for address in words.texts(addresses) { verdicts["\(address) . \(transport.rawValue)"] = verdict }
+            }
+        }
+        // An ipBlock names it by any address at which users may expect it: that of a pod, too.
+        let addresses = [dns.service, dns.address, range.address].map(\.policyAddress)
+        let selectors = isolation.selectors(in: Self.dnsPod.namespace).filter { $0.pods.matches(Self.dnsPod.labels) }
+        let blocks = isolation.blocks.filter { addresses.contains(where: $0.addresses.contains) }
+        for (group, ports) in isolation.ports(
+            for: selectors.map(\.peer) + blocks.map(\.peer),
+            declared: Self.dnsPod.ports
+        ) {
+            decide(isolation.groups[group].addresses) { ports.contains(53, of: $0) ? "accept" : nil }
+        }
+        // To admin policies it is a pod alone: one that keeps pods from the nodes does not take their DNS away.
+        if tiers.contains(where: { !$0.groups.isEmpty }) { decide(isolation.open) { _ in "accept" } }
+        for rules in tiers.reversed() {
+            let matching =
+                rules.indices(selecting: Self.dnsPod) + rules.indices(containing: range.address.policyAddress)
+            for group in rules.groups {
+                let decision = rules.decision(for: group, by: matching, declared: Self.dnsPod.ports)
+                decide(group.addresses) { transport in
+                    let action = decision.action(at: 53, of: transport)
+                    return action == .pass ? nil : action.verdict
+                }
+            }
+        }
+        return verdicts
+    }
+
+    /// Each direction has a hook of its own, since `accept` ends only one: a connection must pass both. They come after
+    /// DNAT and before masquerading, and so see the pods' own addresses. Nothing hooks into `output`: the node reaches
+    /// its pods always.
+    private var hookChains: [String: NftTable.Chain] {
+        let families = self.nodePodRanges.map(\.family)
+        // Neighbour discovery is to IPv6 what ARP is to IPv4, which these hooks never see. Routers do not pass it on.
+        let discovery = "icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255 accept"
+        func chain(_ hook: String, for direction: ParsedPolicy.Direction, first: String? = nil) -> NftTable.Chain {
+            let link = direction == .ingress ? "oifname" : "iifname"
+            let gotos = families.map { family in
+                "\(family.rawValue.lowercased()) : goto \(PolicyWords(direction: direction, family: family).name)"
+            }
+            let rules: [String?] = [
+                "\(link) != \"\(self.bridge)\" accept", "ct state established,related accept",
+                families.contains(.ipv6) ? discovery : nil, first,
+                "meta nfproto vmap { \(gotos.joined(separator: ", ")) }", "drop",
+            ]
+            return NftTable.Chain(hook: "type filter hook \(hook); policy accept;", rules: rules.compactMap(\.self))
+        }
+        let dns = self.dns.flatMap { dns -> String? in
+            guard families.contains(dns.address.family) else { return nil }
+            let words = PolicyWords(direction: .egress, family: dns.address.family)
+            return "\(words.peer) \(dns.address) th dport \(dns.port) \(words.pod) . meta l4proto vmap @dns-clients"
+        }
+        return [
+            "pod-to-node": chain("input priority filter", for: .egress, first: dns),
+            "from-pod": chain("forward priority filter", for: .egress),
+            "to-pod": chain("forward priority filter + 1", for: .ingress),
+        ]
+    }
+}
