@@ -95,7 +95,7 @@ func readme(_ target: String) -> [String] {
     documented.contains(target) ? ["README.md"] : []
 }
 let documented: Set<String> = [
-    "Core", "DNS",
+    "Core", "Documents", "APIRules", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "Scheduler", "Store", "Transport",
@@ -148,9 +148,11 @@ let package = Package(
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
         library(.values, "Core", []),
+        library(.values, "Documents", ["CYAML", "Core"]),
         library(.values, "CEL", ["Core"]),
         library(.values, "Wire", ["CProtobufC", "CMessages", "Core"]),
-        library(.values, "KubernetesAPI", ["CYAML", "Core", "CEL", "Wire"]),
+        library(.values, "KubernetesAPI", ["Core", "Documents", "Wire"]),
+        library(.values, "APIRules", ["Core", "Documents", "CEL", "Wire", "KubernetesAPI"]),
         // Layer 2: engines
         library(.engines, "HTTP2", ["CNGHTTP2", "Core", nio]),
         library(.engines, "Streams", ["CZlib", "Core", nio, crypto]),
@@ -160,7 +162,7 @@ let package = Package(
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Signals"),
-        library(.drivers, "Identity", ["Core", "KubernetesAPI", crypto, x509, jwt]),
+        library(.drivers, "Identity", ["Core", "Documents", crypto, x509, jwt]),
         library(
             .drivers,
             "Transport",
@@ -174,55 +176,64 @@ let package = Package(
             .platform,
             "Store",
             [
-                "CCrypt", "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage",
-                nio, crypto, jwt, logging, deque,
+                "CCrypt", "Core", "Documents", "Wire", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage", nio,
+                crypto, jwt, logging, deque,
             ]
         ),
         library(
             .platform,
             "KubernetesClient",
-            ["Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
+            ["Core", "Documents", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
         ),
         // Layer 5: components
         library(
             .components,
             "APIServer",
             [
-                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Identity", "Transport", "RPC", "Store",
-                nio, crypto, cryptoExtras, logging,
+                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
+                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, logging,
             ]
         ),
         library(
             .components,
             "Scheduler",
-            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", nio, logging, deque, heap]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "KubernetesClient",
+                nio, logging, deque, heap,
+            ]
         ),
         library(
             .components,
             "Controllers",
-            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "RPC", "KubernetesClient", logging]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
+                "KubernetesClient", logging,
+            ]
         ),
         library(
             .components,
             "Kubelet",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "KubernetesClient", nio,
-                nioPosix, logging, subprocess,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC",
+                "KubernetesClient", nio, nioPosix, logging, subprocess,
             ]
         ),
         library(
             .components,
             "Runtime",
             [
-                "CTOML", "Core", "Wire", "KubernetesAPI", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
-                nioPosix, crypto, logging,
+                "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix,
+                crypto, logging,
             ]
         ),
         library(.components, "Shim", ["Core", "Wire", "Linux"]),
         library(
             .components,
             "Proxy",
-            ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging, subprocess]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging,
+                subprocess,
+            ]
         ),
         library(
             .components,
@@ -232,12 +243,23 @@ let package = Package(
                 logging,
             ]
         ),
-        library(.components, "Balancer", ["Core", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]),
-        library(.components, "CloudProvider", ["Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]),
+        library(
+            .components,
+            "Balancer",
+            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]
+        ),
+        library(
+            .components,
+            "CloudProvider",
+            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", logging]
+        ),
         library(
             .components,
             "Ingress",
-            ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix, x509, logging]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix,
+                x509, logging,
+            ]
         ),
         library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
         // Layer 6: assembly
@@ -245,18 +267,18 @@ let package = Package(
             .assembly,
             "Bootstrap",
             [
-                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity", "Transport", "RPC",
-                "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime",
-                "Proxy", "DNS", "Ingress", "LocalVolumes", "CloudProvider", "Balancer", nio, arguments, logging,
-                subprocess, crypto, cryptoExtras, "CCrash",
+                "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
+                "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
+                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "CloudProvider", "Balancer", nio,
+                arguments, logging, subprocess, crypto, cryptoExtras, "CCrash",
             ]
         ),
         library(
             .assembly,
             "CommandLineTool",
             [
-                "Core", "CEL", "Wire", "KubernetesAPI", "Streams", "Linux", "Signals", "Identity", "Transport",
-                "Archives", "KubernetesClient", nio, nioPosix, arguments, logging,
+                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Signals",
+                "Identity", "Transport", "Archives", "KubernetesClient", nio, nioPosix, arguments, logging,
             ]
         ),
         // Layer 7: programs
@@ -269,7 +291,7 @@ let package = Package(
         // Tests
         .target(
             name: "TestSupport",
-            dependencies: ["Core", "Wire", "KubernetesAPI", "Linux"],
+            dependencies: ["Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux"],
             path: "Tests/Testing",
             swiftSettings: strict
         ),
@@ -282,7 +304,8 @@ let package = Package(
         .target(
             name: "Fuzzing",
             dependencies: [
-                "Core", "CEL", "Wire", "KubernetesAPI", "HTTP2", "Streams", "DNSMessages", "RPC", "APIServer", nio,
+                "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "HTTP2", "Streams", "DNSMessages",
+                "RPC", "APIServer", nio,
             ],
             path: "Tests/Fuzzing",
             swiftSettings: strict
@@ -293,7 +316,7 @@ let package = Package(
         tests("WireTests", ["Wire"]),
         tests(
             "KubernetesAPITests",
-            ["Core", "CEL", "Wire", "KubernetesAPI"],
+            ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
             resources: [.copy("Devices/answers.jsonl")]
         ),
         tests(
@@ -319,7 +342,7 @@ let package = Package(
         tests(
             "StoreTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport",
+                "Core", "Documents", "Wire", "Raft", "MVCC", "Identity", "Transport", "RPC", "Store", "TestSupport",
                 "TransportTestSupport", nio, crypto, logging,
             ]
         ),
@@ -329,44 +352,47 @@ let package = Package(
         ),
         tests(
             "KubernetesClientTests",
-            ["Core", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient", "TestSupport", nio, logging]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Identity", "Transport", "KubernetesClient",
+                "TestSupport", nio, logging,
+            ]
         ),
         tests(
             "APIServerTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
-                "APIServer", "TestSupport", nio, crypto, x509, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Streams", "Identity", "Transport", "RPC",
+                "Store", "KubernetesClient", "APIServer", "TestSupport", nio, crypto, x509, logging,
             ],
             resources: [.copy("Parity/Transcripts"), .copy("WatchTranscripts")]
         ),
         tests(
             "SchedulerTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "Scheduler", "TestSupport", nio,
-                logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Transport", "KubernetesClient", "Scheduler",
+                "TestSupport", nio, logging,
             ],
             resources: [.copy("Transcripts"), .copy("Parity/answers.jsonl"), .copy("Parity/record.py")]
         ),
         tests(
             "ControllersTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Identity", "Transport", "Store", "RPC", "KubernetesClient",
-                "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "Store", "RPC",
+                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
             ]
         ),
         tests(
             "KubeletTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store", "KubernetesClient",
-                "APIServer", "Controllers", "Kubelet", "TestSupport", nio, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store",
+                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", nio, logging,
             ],
             resources: [.copy("Transcripts")]
         ),
         tests(
             "RuntimeTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime", "TestSupport", nio,
-                nioPosix, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "Runtime",
+                "TestSupport", nio, nioPosix, logging,
             ]
         ),
         tests("BalancerTests", ["Core", "Balancer"]),
@@ -374,34 +400,43 @@ let package = Package(
         tests("LocalVolumesTests", ["Core", "Wire", "Linux", "RPC", "LocalVolumes", "TestSupport", logging]),
         tests(
             "IngressTests",
-            ["Core", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "Ingress", "TestSupport"]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", "Ingress",
+                "TestSupport",
+            ]
         ),
         tests("ShimTests", ["Wire", "Shim"]),
-        tests("ProxyTests", ["Core", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", "TestSupport", logging]),
+        tests(
+            "ProxyTests",
+            ["Core", "Documents", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", "TestSupport", logging]
+        ),
         tests(
             "DNSTests",
             [
-                "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "DNS", "TransportTestSupport",
-                nio, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "DNS",
+                "TransportTestSupport", nio, logging,
             ]
         ),
         tests(
             "CommandLineToolTests",
-            ["Core", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio, arguments]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio,
+                arguments,
+            ]
         ),
         .testTarget(name: "TidyTests", exclude: ["counts.py"], swiftSettings: strict + [indexed]),
         tests(
             "NodeTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet", "Runtime",
-                "TestSupport", nio, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "RPC", "Archives", "Kubelet",
+                "Runtime", "TestSupport", nio, logging,
             ]
         ),
         tests(
             "ClusterTests",
             [
-                "Core", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient", "APIServer",
-                "Kubelet", "LocalVolumes", "Bootstrap", "TestSupport", arguments, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
+                "APIServer", "Kubelet", "LocalVolumes", "Bootstrap", "TestSupport", arguments, logging,
             ],
             resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
         ),

@@ -1,7 +1,7 @@
 import APIServer
 import Core
+import Documents
 import Identity
-import KubernetesAPI
 import TestSupport
 import Testing
 import Transport

@@ -1,8 +1,8 @@
 import APIServer
 import Core
+import Documents
 import Foundation
 import Identity
-import KubernetesAPI
 import Testing
 import Transport
 

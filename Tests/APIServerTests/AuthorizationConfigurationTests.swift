@@ -1,7 +1,7 @@
 import APIServer
 import Core
+import Documents
 import Identity
-import KubernetesAPI
 import Synchronization
 import TestSupport
 import Testing

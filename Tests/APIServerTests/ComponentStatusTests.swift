@@ -1,3 +1,4 @@
+import Documents
 import KubernetesAPI
 import Testing
 import Transport

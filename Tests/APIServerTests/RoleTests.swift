@@ -1,5 +1,5 @@
 import APIServer
-import KubernetesAPI
+import Documents
 import TestSupport
 import Testing
 import Transport

@@ -1,5 +1,5 @@
+import Documents
 import Foundation
-import KubernetesAPI
 import Transport
 
 /// An answer with its whole body.

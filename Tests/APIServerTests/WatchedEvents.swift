@@ -1,4 +1,4 @@
-import KubernetesAPI
+import Documents
 import NIOCore
 import Testing
 import Transport

@@ -1,3 +1,4 @@
+import Documents
 import Kubelet
 import KubernetesAPI
 import Linux

@@ -1,6 +1,6 @@
 import ArgumentParser
+import Documents
 import Foundation
-import KubernetesAPI
 import Testing
 
 @testable import CommandLineTool

@@ -1,4 +1,4 @@
-import KubernetesAPI
+import Documents
 import Testing
 
 @testable import CommandLineTool

@@ -1,3 +1,4 @@
+import APIRules
 import Controllers
 import Core
 import KubernetesAPI

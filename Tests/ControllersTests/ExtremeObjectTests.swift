@@ -1,4 +1,6 @@
+import APIRules
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import TestSupport

@@ -1,5 +1,6 @@
 import Controllers
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import Testing

@@ -1,5 +1,7 @@
+import APIRules
 import Controllers
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import NIOCore

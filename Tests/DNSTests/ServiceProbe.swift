@@ -1,5 +1,6 @@
 import Core
 import DNSMessages
+import Documents
 import KubernetesAPI
 import Testing
 import Wire

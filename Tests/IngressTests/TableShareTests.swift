@@ -1,4 +1,5 @@
 import Core
+import Documents
 import Identity
 import KubernetesAPI
 import KubernetesClient

@@ -1,6 +1,8 @@
+import Documents
 import Testing
 import Wire
 
+@testable import APIRules
 @testable import KubernetesAPI
 
 /// Requests that are small to send, and would take much time or memory without a limit. Each is just past its limit.

@@ -1,6 +1,7 @@
 import Testing
 import Wire
 
+@testable import APIRules
 @testable import KubernetesAPI
 
 /// What is written of a stored custom resource without a message in between is what is written of the message.

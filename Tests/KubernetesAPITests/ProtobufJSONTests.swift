@@ -1,3 +1,4 @@
+import APIRules
 import Core
 import KubernetesAPI
 import Testing

@@ -1,7 +1,9 @@
+import Documents
+import KubernetesAPI
 import Testing
 
+@testable import APIRules
 @testable import CEL
-@testable import KubernetesAPI
 
 /// What rules of custom resources are estimated to cost: the numbers are those of Kubernetes 1.32.
 struct RuleCostTests {

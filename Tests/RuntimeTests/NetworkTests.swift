@@ -1,4 +1,4 @@
-import KubernetesAPI
+import Documents
 import Linux
 import Testing
 import Wire

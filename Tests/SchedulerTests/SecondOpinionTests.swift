@@ -1,4 +1,5 @@
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import TestSupport

@@ -44,7 +44,7 @@ struct ByteWiseTextTests {
     /// Validation and Pod Security see text before anything has restricted it to ASCII.
     @Test func setsOfUnvalidatedTextKeepAllElements() {
         let folders = [
-            "Sources/Values/KubernetesAPI/Validation/", "Sources/Components/APIServer/Admission/PodSecurity/",
+            "Sources/Values/APIRules/Validation/", "Sources/Components/APIServer/Admission/PodSecurity/",
         ]
         let found = Self.files.filter { folders.contains(where: $0.path.hasPrefix) }.flatMap { file in
             file.code.filter { $0.text.contains("Set<String>") }.map { "\(file.path):\($0.number)" }

@@ -14,7 +14,7 @@ enum ModuleMap {
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
             "CCrash",
         ],
-        ["Core", "CEL", "Wire", "KubernetesAPI"],
+        ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
         ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
         ["Store", "KubernetesClient"],
@@ -24,6 +24,16 @@ enum ModuleMap {
         ],
         ["Bootstrap", "CommandLineTool"],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"],
+    ]
+
+    /// The targets that a target must not depend on, even indirectly, although they lie below it.
+    static let independence: [String: Set<String>] = [
+        "KubernetesAPI": ["CEL"],
+        "Store": ["KubernetesAPI", "APIRules"],
+        "Runtime": ["KubernetesAPI", "APIRules"],
+        "KubernetesClient": ["APIRules"],
+        "Proxy": ["APIRules"],
+        "DNS": ["APIRules"],
     ]
 
     static let places: [String: Place] = {

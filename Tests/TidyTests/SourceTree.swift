@@ -19,7 +19,7 @@ enum SourceTree {
         var types: [Substring] {
             self.lines.filter { !$0.hasPrefix(" ") && !$0.hasPrefix("/") }.compactMap { line in
                 let words = SourceTree.words(in: line[...]).drop {
-                    $0 == "package" || $0 == "final" || $0 == "indirect"
+                    $0 == "usableFromInline" || $0 == "package" || $0 == "final" || $0 == "indirect"
                 }
                 let isType = ["struct", "enum", "class", "actor", "protocol"].contains(words.first)
                 return isType ? words.dropFirst().first : nil

@@ -55,6 +55,20 @@ struct TidyTests {
         }
     }
 
+    /// A change to a validation rule recompiles only the targets that apply such rules.
+    @Test func independentTargetsStayIndependent() throws {
+        let declared = Self.declaredDependencies(in: try Self.manifest())
+        func dependencies(of target: String) -> Set<String> {
+            declared[target, default: []].reduce(into: []) { $0.formUnion(dependencies(of: $1).union([$1])) }
+        }
+        try #require(dependencies(of: "Store").contains("HTTP2"), "indirect dependencies are found")
+        for (target, banned) in ModuleMap.independence {
+            let lines = SourceTree.sources.filter { $0.target == target }.flatMap(\.code)
+            let imported = lines.compactMap { Self.importedModule($0.text) }
+            #expect(dependencies(of: target).union(imported).intersection(banned) == [], "\(target)")
+        }
+    }
+
     @Test func objectionsAreRaised() {
         #expect(ModuleMap.objection(to: "Store", in: "Raft") != nil)
         #expect(ModuleMap.objection(to: "Kubelet", in: "Runtime") != nil)

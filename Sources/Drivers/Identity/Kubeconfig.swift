@@ -1,5 +1,5 @@
+internal import Documents
 internal import FoundationEssentials
-internal import KubernetesAPI
 
 /// A kubeconfig file: clusters, users, and the contexts that pair them. Reads and writes what kubectl does.
 package struct Kubeconfig: Hashable, Sendable {

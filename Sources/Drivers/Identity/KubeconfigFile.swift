@@ -1,5 +1,5 @@
+internal import Documents
 internal import FoundationEssentials
-internal import KubernetesAPI
 
 /// A kubeconfig as it stands in the file: lists of named entries, certificates in base64.
 struct KubeconfigFile: Codable {

@@ -1,4 +1,4 @@
-import KubernetesAPI
+import Documents
 import Testing
 
 /// Mutating webhooks come before the server's own fields, and cannot overrule them.

@@ -1,5 +1,6 @@
 import APIServer
 import Core
+import Documents
 import KubernetesAPI
 import Testing
 import Transport

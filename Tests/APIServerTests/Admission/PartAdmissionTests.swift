@@ -1,6 +1,6 @@
 import APIServer
+import Documents
 import Identity
-import KubernetesAPI
 import TestSupport
 import Testing
 import Transport

@@ -1,4 +1,5 @@
 import APIServer
+import Documents
 import KubernetesAPI
 import Store
 import TestSupport

@@ -1,5 +1,5 @@
 import APIServer
-import KubernetesAPI
+import Documents
 import Testing
 import Transport
 

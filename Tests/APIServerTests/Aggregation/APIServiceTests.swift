@@ -1,5 +1,6 @@
 import APIServer
 import Core
+import Documents
 import Identity
 import KubernetesAPI
 import TestSupport

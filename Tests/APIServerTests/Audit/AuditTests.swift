@@ -1,6 +1,6 @@
 import APIServer
+import Documents
 import Foundation
-import KubernetesAPI
 import TestSupport
 import Testing
 import Transport

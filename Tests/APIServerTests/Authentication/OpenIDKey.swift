@@ -1,6 +1,6 @@
 import Crypto
+import Documents
 import Foundation
-import KubernetesAPI
 
 /// A key of an identity provider, and the tokens that it signs (ES256).
 struct OpenIDKey {

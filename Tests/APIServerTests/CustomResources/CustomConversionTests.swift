@@ -1,6 +1,6 @@
 import Core
+import Documents
 import Identity
-import KubernetesAPI
 import Testing
 import Transport
 

@@ -1,4 +1,4 @@
-import KubernetesAPI
+import Documents
 import NIOCore
 import TestSupport
 import Testing

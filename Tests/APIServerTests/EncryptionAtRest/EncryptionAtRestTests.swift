@@ -1,5 +1,5 @@
+import Documents
 import Foundation
-import KubernetesAPI
 import Store
 import TestSupport
 import Testing

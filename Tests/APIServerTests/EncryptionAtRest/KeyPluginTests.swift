@@ -1,6 +1,6 @@
 import Core
+import Documents
 import Foundation
-import KubernetesAPI
 import RPC
 import Store
 import Synchronization

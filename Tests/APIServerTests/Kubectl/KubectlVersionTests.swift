@@ -1,4 +1,5 @@
 import APIServer
+import Documents
 import Foundation
 import Identity
 import KubernetesAPI

@@ -1,6 +1,6 @@
+import Documents
 import Foundation
 import Identity
-import KubernetesAPI
 import KubernetesClient
 import TestSupport
 import Transport

@@ -1,5 +1,5 @@
+import Documents
 import Foundation
-import KubernetesAPI
 
 /// A file of requests with kube-apiserver's answers, in the form that `Transcripts/README.md` describes.
 struct ParityRecording {

@@ -1,4 +1,5 @@
 import APIServer
+import Documents
 import Identity
 import KubernetesAPI
 import Testing

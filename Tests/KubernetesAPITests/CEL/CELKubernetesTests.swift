@@ -1,5 +1,6 @@
+import APIRules
 import CEL
-import KubernetesAPI
+import Documents
 import Testing
 import Wire
 

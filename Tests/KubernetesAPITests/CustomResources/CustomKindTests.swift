@@ -1,7 +1,9 @@
 import Core
+import Documents
 import Testing
 import Wire
 
+@testable import APIRules
 @testable import KubernetesAPI
 
 /// What a definition makes of its objects.

@@ -1,6 +1,7 @@
+import Documents
 import Testing
 
-@testable import KubernetesAPI
+@testable import APIRules
 
 /// Paths lead where kubectl's do.
 struct JSONPathTests {

@@ -1,6 +1,7 @@
+import Documents
 import Testing
 
-@testable import KubernetesAPI
+@testable import APIRules
 
 /// What stays of values that a schema knows only in part.
 struct SchemaPrunerTests {

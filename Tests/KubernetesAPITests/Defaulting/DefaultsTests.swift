@@ -1,6 +1,8 @@
+import Documents
 import Testing
 import Wire
 
+@testable import APIRules
 @testable import KubernetesAPI
 
 struct DefaultsTests {

@@ -1,4 +1,6 @@
+import APIRules
 import Core
+import Documents
 import Foundation
 import KubernetesAPI
 import Testing

@@ -1,3 +1,5 @@
+import APIRules
+import Documents
 import KubernetesAPI
 import Wire
 

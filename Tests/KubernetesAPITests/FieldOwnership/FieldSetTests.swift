@@ -1,4 +1,5 @@
-import KubernetesAPI
+import APIRules
+import Documents
 import Testing
 import Wire
 

@@ -1,4 +1,5 @@
-import KubernetesAPI
+import APIRules
+import Documents
 
 /// Ownership rules that a test writes down.
 indirect enum TestRules: OwnershipSchema {

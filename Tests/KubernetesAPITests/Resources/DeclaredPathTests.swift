@@ -1,6 +1,7 @@
 import Testing
 import Wire
 
+@testable import APIRules
 @testable import KubernetesAPI
 
 /// Field paths and group names are text, which the compiler does not check.

@@ -1,3 +1,4 @@
+import APIRules
 import KubernetesAPI
 import Testing
 import Wire

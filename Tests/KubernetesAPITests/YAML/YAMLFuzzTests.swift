@@ -1,5 +1,5 @@
 import Core
-import KubernetesAPI
+import Documents
 import Testing
 
 struct YAMLFuzzTests {

@@ -1,5 +1,5 @@
+import Documents
 import Foundation
-import KubernetesAPI
 import Testing
 
 /// etcd's methods as JSON over plain HTTP, asked of ours and of the distribution's etcd.

@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Core
+internal import Documents
 internal import Glibc
 internal import Identity
 internal import KubernetesAPI

@@ -1,7 +1,7 @@
 internal import Core
+internal import Documents
 internal import Glibc
 internal import Identity
-internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 

@@ -1,6 +1,6 @@
 internal import ArgumentParser
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 
 /// A phase of `kubeadm init` that `--skip-phases` can leave out.

@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Core
+internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 

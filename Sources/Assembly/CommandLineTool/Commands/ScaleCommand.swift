@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import KubernetesAPI
+internal import Documents
 internal import KubernetesClient
 
 /// `mctl scale --replicas=3 deployment/web`.

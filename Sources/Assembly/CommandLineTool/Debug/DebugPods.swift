@@ -1,4 +1,6 @@
+internal import APIRules
 internal import Core
+internal import Documents
 internal import KubernetesAPI
 internal import Wire
 

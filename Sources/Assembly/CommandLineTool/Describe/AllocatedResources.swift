@@ -1,3 +1,4 @@
+internal import APIRules
 internal import Core
 internal import KubernetesAPI
 

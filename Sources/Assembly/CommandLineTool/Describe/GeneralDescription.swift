@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// `kubectl describe` of kinds that it knows nothing special about: all there is, under titles made of field names.
 struct GeneralDescription {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// The documents of one file, as far as they can be read: YAML between lines of `---`, or JSON values one behind the
 /// other.

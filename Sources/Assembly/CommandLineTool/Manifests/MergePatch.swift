@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// JSON merge patches (RFC 7386).
 enum MergePatch {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Wire
 
 /// The three-way merge of `apply`: the live object, updated from the user's current and last applied manifests.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// Prints objects as `kubectl get` does.
 struct ObjectPrinter {

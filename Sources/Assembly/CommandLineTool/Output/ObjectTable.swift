@@ -1,5 +1,6 @@
+internal import APIRules
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 
 /// Objects as the server wants them shown: `meta.k8s.io/v1 Table`.
 struct ObjectTable: Hashable, Sendable {

@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 
 /// A resource that a server serves: what commands need to know of it.

@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 
 /// An `AdmissionConfiguration` file (`apiserver.config.k8s.io/v1`). Of this server's plugins, `PodSecurity` and

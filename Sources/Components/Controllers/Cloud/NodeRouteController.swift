@@ -1,4 +1,5 @@
 package import Core
+internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire

@@ -1,3 +1,4 @@
+internal import APIRules
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient

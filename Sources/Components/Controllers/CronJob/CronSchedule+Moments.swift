@@ -1,5 +1,5 @@
+internal import APIRules
 package import Core
-package import KubernetesAPI
 
 extension CronSchedule {
     /// The first moment after `instant` at which the schedule runs, in a zone that is `offset` ahead of UTC; nil where

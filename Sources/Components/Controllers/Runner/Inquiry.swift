@@ -1,4 +1,5 @@
-package import KubernetesAPI
+package import Documents
+internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 

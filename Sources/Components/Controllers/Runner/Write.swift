@@ -1,3 +1,4 @@
+package import Documents
 package import KubernetesAPI
 package import KubernetesClient
 package import Wire

@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire

@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 
 /// Makes the conditions of one object's status.
 struct ConditionWriter {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// An upper bound on what a route adds to the routing table for each of its hosts.
 ///

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 
 /// The `vol_data.json` file beside a volume, which lets any later kubelet tear it down.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Wire
 
 /// Reads the credentials of registries from a pull secret. Pure.

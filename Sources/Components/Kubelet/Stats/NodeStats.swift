@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 internal import Wire
 

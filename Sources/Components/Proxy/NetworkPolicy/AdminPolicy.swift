@@ -1,4 +1,5 @@
 internal import Core
+package import Documents
 package import KubernetesAPI
 internal import Wire
 

@@ -1,6 +1,6 @@
 internal import Core
 internal import Crypto
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 
 /// A snapshot of the host network state that pods depend on: links, the gateway address and host port rules.

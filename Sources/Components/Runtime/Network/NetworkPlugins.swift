@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 
 /// Runs CNI plugins: the chain of ADD in order, of DEL in reverse (CNI specification, sections 2 to 4).

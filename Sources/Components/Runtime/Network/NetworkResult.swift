@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// The CNI result of attaching a pod to a network.
 struct NetworkResult: Codable, Hashable, Sendable {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// The CNI configuration that `martlet up` writes where nothing else configures the pod network.
 package enum NetworkTemplate {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// The configuration of a container for the OCI runtime (OCI runtime specification 1.0, config.json), as far as CRI
 /// needs.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 internal import Wire
 

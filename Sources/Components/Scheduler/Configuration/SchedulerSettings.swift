@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// A KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1).
 package struct SchedulerSettings: Sendable {

@@ -1,3 +1,4 @@
+internal import APIRules
 internal import KubernetesAPI
 internal import Wire
 

@@ -1,4 +1,5 @@
 package import Core
+package import Documents
 package import KubernetesAPI
 package import Logging
 package import Wire

@@ -1,4 +1,5 @@
-package import KubernetesAPI
+package import Documents
+internal import KubernetesAPI
 internal import NIOCore
 
 /// The calls in JSON: for kinds that only the server knows, and for what has no other form, such as tables.

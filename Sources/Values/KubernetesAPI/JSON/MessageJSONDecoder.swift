@@ -1,4 +1,5 @@
 internal import Core
+package import Documents
 package import Wire
 
 /// Reads JSON into messages as Go's decoder reads it into Kubernetes' types: names are case-sensitive, null means

@@ -1,4 +1,5 @@
 internal import Core
+package import Documents
 package import Wire
 
 /// Writes messages as the JSON that Kubernetes' Go types give, key order and omission included.
@@ -57,7 +58,7 @@ package struct MessageJSONEncoder {
     }
 
     /// True if the field is omitted when unset (`omitempty`). Go never omits a non-pointer struct.
-    static func isLeftOut(_ field: FieldSchema) -> Bool {
+    package static func isLeftOut(_ field: FieldSchema) -> Bool {
         guard field.isOmittedWhenEmpty else { return false }
         if field.label == .singular, !field.isPointer, case .message = field.kind { return false }
         return true

@@ -1,4 +1,5 @@
 internal import Core
+internal import Documents
 package import Wire
 
 /// Writes the JSON of an object straight from its protobuf bytes, the same that `MessageJSONEncoder` writes of the

@@ -7,7 +7,7 @@ package enum ImageName {
     }
 
     /// The tag that a name says or means; nil of one that says only a digest, and of one that is no image reference.
-    static func tag(of name: String) -> String? {
+    package static func tag(of name: String) -> String? {
         guard Self.detail(name) == nil else { return nil }
         let path = name.prefix { $0 != "@" }
         let last = path.split(separator: "/").last ?? ""

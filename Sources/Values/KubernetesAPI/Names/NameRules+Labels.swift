@@ -49,7 +49,7 @@ extension NameRules {
     }
 
     /// A path as it may stand in a URL (RFC 3986 §3.3).
-    static func httpPath(_ value: String) -> [String] {
+    package static func httpPath(_ value: String) -> [String] {
         let marks = "/-._~%!$&'()*+,;=:".utf8
         let isValid = !value.isEmpty && value.utf8.allSatisfy { Self.isAlphanumeric($0) || marks.contains($0) }
         return isValid ? [] : [Self.httpPathError]

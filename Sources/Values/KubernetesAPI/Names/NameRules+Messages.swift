@@ -62,13 +62,15 @@ extension NameRules {
     static let environmentNameError =
         "a valid environment variable name must consist only of printable ASCII characters other than '='"
 
-    static let percentError = Self.expression(
+    /// The message for a text that is not a percentage.
+    package static let percentError = Self.expression(
         "a valid percent string must be a numeric string followed by an ending '%'",
         pattern: "[0-9]+%",
         examples: ["1%", "93%"]
     )
 
-    static let httpHeaderError = Self.expression(
+    /// The message for a text that is not the name of an HTTP header.
+    package static let httpHeaderError = Self.expression(
         "a valid HTTP header must consist of alphanumeric characters or '-'",
         pattern: "[-A-Za-z0-9]+",
         examples: ["X-Header-Name"]
@@ -87,7 +89,8 @@ extension NameRules {
         return "\(message) (e.g. \(quoted)regex used for validation is '\(pattern)')"
     }
 
-    static func rangeError(_ range: ClosedRange<Int64>) -> String {
+    /// Returns the message for a number outside a range.
+    package static func rangeError(_ range: ClosedRange<Int64>) -> String {
         "must be between \(range.lowerBound) and \(range.upperBound), inclusive"
     }
 }

@@ -1,5 +1,5 @@
 /// The forms of names that Kubernetes asks for. Each rule returns what is wrong, in Kubernetes' words; empty is good.
-package enum NameRules {
+@usableFromInline package enum NameRules {
     /// The longest DNS label.
     package static let labelMax = 63
     /// The longest DNS subdomain.
@@ -59,23 +59,26 @@ package enum NameRules {
         value.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy(Self.isDNSLabel)
     }
 
-    static func isLowerLetter(_ byte: UInt8) -> Bool {
+    @inlinable static func isLowerLetter(_ byte: UInt8) -> Bool {
         (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte)
     }
 
-    static func isDigit(_ byte: UInt8) -> Bool {
+    /// Returns true for an ASCII digit.
+    @inlinable package static func isDigit(_ byte: UInt8) -> Bool {
         (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
     }
 
-    static func isLetter(_ byte: UInt8) -> Bool {
+    @inlinable static func isLetter(_ byte: UInt8) -> Bool {
         Self.isLowerLetter(byte) || (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
     }
 
-    static func isLowerAlphanumeric(_ byte: UInt8) -> Bool {
+    /// Returns true for an ASCII digit or lowercase letter.
+    @inlinable package static func isLowerAlphanumeric(_ byte: UInt8) -> Bool {
         Self.isLowerLetter(byte) || Self.isDigit(byte)
     }
 
-    static func isAlphanumeric(_ byte: UInt8) -> Bool {
+    /// Returns true for an ASCII digit or letter.
+    @inlinable package static func isAlphanumeric(_ byte: UInt8) -> Bool {
         Self.isLetter(byte) || Self.isDigit(byte)
     }
 }

@@ -76,7 +76,7 @@ extension Quantity: CustomStringConvertible {
     }
 
     /// The amount as Go prints its parts, which some of Kubernetes' messages show.
-    var goSyntax: String {
+    package var goSyntax: String {
         let text = self.description
         let digits = text.prefix { $0 == "-" || $0.isNumber }
         let suffix = String(text.dropFirst(digits.count))

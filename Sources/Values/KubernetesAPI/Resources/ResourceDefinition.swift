@@ -40,8 +40,8 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var schema: MessageSchema
     /// The declaration of its list; nil where it cannot be listed.
     package var listSchema: MessageSchema?
-    /// The CRD's description of its objects; nil for built-in kinds.
-    package var custom: CustomKind?
+    /// The fields that a CRD declares for its objects; nil for built-in kinds.
+    package var customFields: AnyCustomFields?
     /// The feature gate without which it is not served.
     package var feature: Feature?
     /// Its definition is being deleted: nothing new is made.

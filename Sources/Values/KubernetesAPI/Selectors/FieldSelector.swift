@@ -16,12 +16,12 @@ package struct FieldSelector: Hashable, Sendable {
     package let requirements: [Requirement]
     private let paths: [MessagePath?]
     /// The CRD version that locates a custom resource's selectable fields.
-    private let custom: CustomKind?
+    private let custom: AnyCustomFields?
 
     /// Selects every object.
     package static let everything = FieldSelector(requirements: [], paths: [])
 
-    private init(requirements: [Requirement], paths: [MessagePath?], custom: CustomKind? = nil) {
+    private init(requirements: [Requirement], paths: [MessagePath?], custom: AnyCustomFields? = nil) {
         self.requirements = requirements
         self.paths = paths
         self.custom = custom
@@ -39,10 +39,10 @@ package struct FieldSelector: Hashable, Sendable {
         var paths: [MessagePath?] = []
         for requirement in requirements {
             let path = try SelectableFields.path(of: requirement.field, in: resource)
-            let isMetadata = resource.custom == nil || path.hasPrefix("metadata.")
+            let isMetadata = resource.customFields == nil || path.hasPrefix("metadata.")
             paths.append(isMetadata ? MessagePath(resource.schema, path) : nil)
         }
-        self.init(requirements: requirements, paths: paths, custom: resource.custom)
+        self.init(requirements: requirements, paths: paths, custom: resource.customFields)
     }
 
     /// True if the selector matches every object.
@@ -51,7 +51,7 @@ package struct FieldSelector: Hashable, Sendable {
     /// True if the selector matches this object of the kind.
     package func matches(_ object: Message) -> Bool {
         zip(self.requirements, self.paths).allSatisfy { requirement, path in
-            if let custom = self.custom, let object = object.unstructured {
+            if let custom = self.custom?.base, let object = object.unstructured {
                 let text = custom.text(ofField: requirement.field, in: object)
                 return (text == requirement.value) == requirement.isEqual
             }

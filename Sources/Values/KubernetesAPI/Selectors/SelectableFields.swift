@@ -45,7 +45,7 @@ enum SelectableFields {
     /// The path in an object of a field selector's field.
     static func path(of field: String, in resource: ResourceDefinition) throws(SelectorError) -> String {
         if field == "metadata.name" || field == "metadata.namespace" { return field }
-        if let custom = resource.custom {
+        if let custom = resource.customFields?.base {
             guard custom.selectableFields[field] != nil else {
                 throw SelectorError(.unsupportedField, "field label not supported: \(field)")
             }

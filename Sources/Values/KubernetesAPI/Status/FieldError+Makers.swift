@@ -15,7 +15,7 @@ extension FieldError {
     }
 
     /// The value is not as it must be, and would make the message no clearer.
-    static func invalid(_ field: FieldPath, _ detail: String) -> FieldError {
+    package static func invalid(_ field: FieldPath, _ detail: String) -> FieldError {
         FieldError(.invalid, field, nil, detail)
     }
 

@@ -37,7 +37,8 @@ package struct FieldError: Error, Hashable, Sendable {
     /// The detail that explains what is valid; may be empty.
     package var detail: String
 
-    init(_ code: Code, _ field: FieldPath, _ value: BadValue?, _ detail: String) {
+    /// Creates an error of any type. The static functions are shorter for the usual types.
+    package init(_ code: Code, _ field: FieldPath, _ value: BadValue?, _ detail: String) {
         self.code = code
         self.field = field
         self.value = value

@@ -33,7 +33,7 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
     package func key(_ key: String) -> FieldPath { FieldPath("\(self.text)[\(key)]") }
 
     /// The place and all that it is in, but for the object itself.
-    var enclosing: [FieldPath] {
+    package var enclosing: [FieldPath] {
         let bytes = self.text.utf8
         // A map key may hold any number of dots, and each end costs a copy of the text before it.
         let ends = bytes.indices.lazy.filter { ".[".utf8.contains(bytes[$0]) }.prefix(Self.enclosingMax)

@@ -1,5 +1,5 @@
+internal import Documents
 internal import Identity
-internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore

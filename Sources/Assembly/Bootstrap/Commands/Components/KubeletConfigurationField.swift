@@ -1,4 +1,5 @@
 internal import Core
+internal import Documents
 internal import KubernetesAPI
 
 /// A field of a `KubeletConfiguration`, and the flag that says the same.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 internal import Linux
 
 /// A file of kind `KubeletConfiguration`, as the flags of the kubelet that say the same: so each setting has one

@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 
 /// An `AuthenticationConfiguration` file (`apiserver.config.k8s.io/v1beta1`): JWT authenticators and the paths open to

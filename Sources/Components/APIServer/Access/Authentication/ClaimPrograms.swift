@@ -1,5 +1,6 @@
+internal import APIRules
 internal import CEL
-internal import KubernetesAPI
+internal import Documents
 
 /// The expressions of a claim mapping, compiled.
 struct ClaimPrograms: Sendable {

@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 
 /// The unverified contents of a JWT, used only to select a verifier.
 enum TokenText {

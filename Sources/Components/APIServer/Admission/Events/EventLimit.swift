@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 
 /// The rate limit of one event bucket: an entry of `limits` in the `EventRateLimit` configuration.

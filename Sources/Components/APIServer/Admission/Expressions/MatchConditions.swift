@@ -1,3 +1,4 @@
+internal import APIRules
 internal import CEL
 internal import KubernetesAPI
 

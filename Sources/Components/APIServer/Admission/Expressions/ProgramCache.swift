@@ -1,5 +1,5 @@
+internal import APIRules
 internal import CEL
-internal import KubernetesAPI
 internal import Synchronization
 
 /// Compiled match conditions by their texts, so that a write does not compile what another has compiled.

@@ -1,5 +1,5 @@
+internal import APIRules
 internal import CEL
-internal import KubernetesAPI
 internal import Synchronization
 
 /// The variable `variables` of a policy's expressions: each is evaluated when it is first asked for, once.

@@ -1,4 +1,5 @@
 internal import CEL
+internal import Documents
 internal import KubernetesAPI
 internal import Synchronization
 internal import Wire

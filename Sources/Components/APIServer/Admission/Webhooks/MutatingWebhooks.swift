@@ -1,3 +1,5 @@
+internal import APIRules
+internal import Documents
 internal import KubernetesAPI
 internal import Wire
 

@@ -1,6 +1,6 @@
 internal import Core
 internal import Crypto
-internal import KubernetesAPI
+internal import Documents
 internal import Transport
 internal import Wire
 

@@ -1,5 +1,5 @@
+internal import Documents
 internal import Identity
-internal import KubernetesAPI
 
 /// Tells others how to verify the tokens of service accounts (OpenID Connect Discovery).
 struct IssuerEndpoint: Sendable {

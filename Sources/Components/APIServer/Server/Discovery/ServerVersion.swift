@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 
 /// The version information served at `/version`.
 struct ServerVersion: Sendable {

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// Writes an OpenAPI 2 document in the protobuf form that Kubernetes' clients read (`openapi.v2.Document`).
 ///

@@ -1,5 +1,6 @@
 internal import Core
 internal import Crypto
+internal import Documents
 internal import KubernetesAPI
 internal import Synchronization
 internal import Transport

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// A group's part of an aggregated API server's OpenAPI 2 document: its paths and the definitions they use.
 struct OpenAPIPart: Hashable, Sendable {

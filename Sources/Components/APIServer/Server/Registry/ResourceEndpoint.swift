@@ -1,3 +1,4 @@
+internal import APIRules
 internal import KubernetesAPI
 
 /// Serves the paths of resources: finds the resource, checks the verb, chooses the form of the answer.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import APIRules
 
 /// The negotiated representation of a response: its encoding and the object's form.
 struct Representation: Hashable, Sendable {

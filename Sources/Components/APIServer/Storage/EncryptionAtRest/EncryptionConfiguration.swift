@@ -1,5 +1,5 @@
+internal import Documents
 internal import FoundationEssentials
-internal import KubernetesAPI
 
 /// An `EncryptionConfiguration` file (`apiserver.config.k8s.io/v1`): the resources encrypted at rest and their
 /// providers, in order of precedence.

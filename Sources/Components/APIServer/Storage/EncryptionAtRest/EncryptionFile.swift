@@ -1,6 +1,6 @@
+internal import Documents
 internal import FoundationEssentials
 internal import Identity
-internal import KubernetesAPI
 package import Store
 
 /// Makes the configuration that a new cluster gets, and new keys in one that exists.

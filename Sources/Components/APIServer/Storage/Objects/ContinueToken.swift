@@ -1,4 +1,5 @@
 internal import Core
+internal import Documents
 internal import KubernetesAPI
 
 /// A list's `continue` token: its revision and start key, in Kubernetes' encoding.

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+internal import Documents
 
 /// A file that configures a part of the server can not be used.
 package struct ConfigurationError: Error, Hashable, CustomStringConvertible {

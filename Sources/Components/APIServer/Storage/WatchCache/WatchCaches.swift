@@ -1,5 +1,5 @@
+internal import APIRules
 internal import Core
-internal import KubernetesAPI
 internal import Logging
 internal import Store
 internal import Synchronization

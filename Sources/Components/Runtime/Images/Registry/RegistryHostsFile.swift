@@ -1,7 +1,7 @@
 internal import CTOML
 internal import Core
+internal import Documents
 internal import Glibc
-internal import KubernetesAPI
 internal import Linux
 
 /// A `hosts.toml` (containerd, docs/hosts.md).

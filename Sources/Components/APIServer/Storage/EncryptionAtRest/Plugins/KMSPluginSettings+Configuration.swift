@@ -1,5 +1,5 @@
 internal import Core
-internal import KubernetesAPI
+internal import Documents
 
 extension KMSPlugin.Settings {
     private static let timeoutDefault = "3s"

@@ -1,0 +1,74 @@
+internal import CEL
+package import KubernetesAPI
+internal import Wire
+
+/// A compiled CEL selector of devices.
+package struct DeviceSelectorProgram: Sendable {
+    /// An error of compilation or evaluation, in Kubernetes' wording.
+    package struct Fault: Error, Equatable {
+        package var text: String
+    }
+
+    private static let environment = CELEnvironment(
+        variables: [
+            "device": .object(
+                CELObjectType(
+                    "kubernetes.DRADevice",
+                    [
+                        "driver": .string, "attributes": .map(.string, .map(.string, .dyn)),
+                        "capacity": .map(.string, .map(.string, .opaque("kubernetes.Quantity"))),
+                    ]
+                )
+            )
+        ],
+        libraries: [CELQuantity.library, CELFormat.library, CELSemver.library]
+    )
+
+    private let program: CELProgram
+
+    package init(_ expression: String) throws(Fault) {
+        do throws(CELCompileError) {
+            self.program = try CELProgram(expression, environment: Self.environment)
+        } catch {
+            throw Fault(text: "compilation failed: \(error)")
+        }
+        guard self.program.type == .bool || self.program.type == .dyn else {
+            throw Fault(text: "must evaluate to bool or the unknown type, not \(self.program.type)")
+        }
+    }
+
+    /// Evaluates the selector for a device, within the cost limit of one call.
+    package func matches(_ device: ResourceV1beta1.BasicDevice, driver: String) throws(Fault) -> Bool {
+        let capacity = device.capacity.mapValues { CELValue.object(CELQuantity(quantity: $0.value.amount)) }
+        let input = CELMap([
+            ("driver", .string(driver)),
+            ("attributes", Self.byDomain(device.attributes.compactMapValues(Self.value), driver: driver)),
+            ("capacity", Self.byDomain(capacity, driver: driver)),
+        ])
+        switch self.program.evaluate(["device": .map(input)]).result {
+        case .success(.bool(let isMatch)): return isMatch
+        case .success(let other):
+            throw Fault(text: "CEL result of type \(other.typeName) could not be converted to bool")
+        case .failure(let error): throw Fault(text: "\(error)")
+        }
+    }
+
+    private static func value(_ attribute: ResourceV1beta1.DeviceAttribute) -> CELValue? {
+        if let number = attribute.int { return .int(number) }
+        if let truth = attribute.bool { return .bool(truth) }
+        if let text = attribute.string { return .string(text) }
+        return attribute.version.flatMap(CELSemver.init).map { .object($0) }
+    }
+
+    /// Any domain may be asked for, so that one selector can be held against the devices of all drivers.
+    private static func byDomain(_ values: [String: CELValue], driver: String) -> CELValue {
+        var domains: [String: [(String, CELValue)]] = [:]
+        for (name, value) in values.sorted(by: { $0.key < $1.key }) {
+            let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
+            domains[parts.count == 2 ? parts[0] : driver, default: []].append((parts.last ?? "", value))
+        }
+        var map = CELMap(domains.sorted { $0.key < $1.key }.map { ($0.key, .map(CELMap($0.value))) })
+        map.fallback = .map(CELMap())
+        return .map(map)
+    }
+}

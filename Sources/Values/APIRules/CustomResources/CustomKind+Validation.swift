@@ -1,0 +1,54 @@
+internal import Documents
+internal import KubernetesAPI
+internal import Wire
+
+extension CustomKind {
+    /// All that is wrong with an object.
+    /// - Parameters:
+    ///   - old: the object before the change; nil where it is new.
+    ///   - metadataErrors: they come first.
+    func errors(
+        _ object: Message,
+        _ resource: ResourceDefinition,
+        from old: Message? = nil,
+        after metadataErrors: [FieldError]
+    ) -> [FieldError] {
+        var errors = metadataErrors
+        guard let view = object.unstructured else { return errors }
+        if view.kind != resource.kind {
+            errors.append(.invalid("kind", view.kind, "must be \(resource.kind)"))
+        }
+        if view.apiVersion != resource.apiVersion {
+            errors.append(.invalid("apiVersion", view.apiVersion, "must be \(resource.apiVersion)"))
+        }
+        let json = view.json
+        errors += SchemaValidator.errors(json, self.schema, from: old?.jsonValue)
+        for path in self.scale.map({ [$0.specReplicas, $0.statusReplicas] }) ?? [] {
+            guard let count = view.value(at: path)?.integer, !(0...Int64(Int32.max)).contains(count) else { continue }
+            let detail = count < 0 ? "should be a non-negative integer" : "should be less than or equal to \(Int32.max)"
+            errors.append(.invalid(FieldPath("." + path.joined(separator: ".")), .integer(count), detail))
+        }
+        errors += EmbeddedObjects.errors(in: json, schema: self.schema, at: SchemaPlace())
+        errors += ListElements.duplicates(json, schema: self.schema, at: SchemaPlace())
+        guard self.schema.hasRules else { return errors }
+        // Expressions are written for values that are what the schema says.
+        guard !errors.contains(where: \.isStructural) else {
+            let text =
+                "some validation rules were not checked because the object was invalid; correct the existing errors "
+                + "to complete validation"
+            return errors + [.invalid(FieldPath(), .null, text)]
+        }
+        errors += RuleChecker.errors(json, self.schema, from: old?.jsonValue)
+        return errors
+    }
+}
+
+extension FieldError {
+    /// The value is not of its type, not there, or too large to be looked into.
+    fileprivate var isStructural: Bool {
+        switch self.code {
+        case .required, .tooLong, .tooMany, .typeInvalid, .notSupported: true
+        case .notFound, .duplicate, .invalid, .forbidden, .internal: false
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package import KubernetesAPI
+
+extension ResourceDefinition {
+    /// The CRD's description of its objects; nil for built-in kinds.
+    package var custom: CustomKind? { self.customFields?.base as? CustomKind }
+
+    /// The resources that a definition adds: one per served version, none before its names are accepted.
+    package static func custom(_ definition: APIExtensionsV1.CustomResourceDefinition) -> [ResourceDefinition] {
+        guard definition.isTrue("Established") else { return [] }
+        let schemas = CustomKind.schemas(of: definition)
+        return definition.spec.versions.filter(\.served).map { version in
+            Self(definition: definition, version: version, custom: CustomKind(definition, version, schemas: schemas))
+        }
+    }
+
+    /// The resource in the version that is stored, served or not.
+    package static func stored(by definition: APIExtensionsV1.CustomResourceDefinition) -> ResourceDefinition? {
+        definition.spec.versions.first(where: \.storage).map { version in
+            Self(
+                definition: definition,
+                version: version,
+                custom: CustomKind(definition, version, schemas: CustomKind.schemas(of: definition))
+            )
+        }
+    }
+}

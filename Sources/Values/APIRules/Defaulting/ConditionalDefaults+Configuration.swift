@@ -1,0 +1,47 @@
+internal import KubernetesAPI
+internal import Wire
+
+extension ConditionalDefaults {
+    static func addConfiguration(_ table: inout RuleTable) {
+        table.add(CoreV1.Namespace.self) { namespace in
+            guard !namespace.metadata.name.isEmpty else { return }
+            namespace.metadata.labels["kubernetes.io/metadata.name"] = namespace.metadata.name
+        }
+        table.add(CoreV1.Secret.self) { secret in
+            // `stringData` is for writing only: it becomes data, over what is there.
+            for (key, text) in secret.stringData { secret.data[key] = Array(text.utf8) }
+            if !secret.stringData.isEmpty { secret.stringData = [:] }
+        }
+        table.add(CoreV1.NodeStatus.self) { status in
+            Self.round(&status.capacity)
+            if status.allocatable.isEmpty { status.allocatable = status.capacity }
+            Self.round(&status.allocatable)
+        }
+        table.add(CoreV1.NodeSpec.self) { spec in
+            // `podCIDR` is the first of `podCIDRs`, and decides where they differ: older clients know only that.
+            spec.podCIDR = spec.podCIDR.orDefault(spec.podCIDRs.first ?? "")
+            if !spec.podCIDR.isEmpty, spec.podCIDRs.first != spec.podCIDR { spec.podCIDRs = [spec.podCIDR] }
+        }
+        table.add(CoreV1.VolumeResourceRequirements.self) { resources in
+            Self.round(&resources.limits)
+            Self.round(&resources.requests)
+        }
+        table.add(CoreV1.PersistentVolumeSpec.self) { Self.round(&$0.capacity) }
+        table.add(CoreV1.PersistentVolumeClaimStatus.self) { Self.round(&$0.capacity) }
+        table.add(CoreV1.ResourceQuotaSpec.self) { Self.round(&$0.hard) }
+        table.add(CoreV1.LimitRangeItem.self) { item in
+            Self.round(&item.max)
+            Self.round(&item.min)
+            Self.round(&item.default)
+            Self.round(&item.defaultRequest)
+            Self.round(&item.maxLimitRequestRatio)
+            guard item.type == "Container" else { return }
+            item.default = item.max.merging(item.default) { $1 }
+            item.defaultRequest = item.min.merging(item.default) { $1 }.merging(item.defaultRequest) { $1 }
+        }
+        table.add(RBACV1.Subject.self) { subject in
+            guard subject.apiGroup.isEmpty, subject.kind == "User" || subject.kind == "Group" else { return }
+            subject.apiGroup = "rbac.authorization.k8s.io"
+        }
+    }
+}

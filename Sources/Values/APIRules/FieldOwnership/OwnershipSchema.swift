@@ -1,0 +1,26 @@
+package import Documents
+
+/// A value's schema for field ownership; built-in kinds and custom resources each implement it.
+package protocol OwnershipSchema: Sendable {
+    /// The granularity of ownership within the value.
+    var structure: FieldStructure { get }
+    /// The schema of a member of an object; nil where the object may not have it.
+    func member(_ name: String) -> Self?
+    /// True if the member is a declared struct field, as opposed to a map key.
+    func declares(_ name: String) -> Bool
+    /// The schema of a list's elements.
+    var element: Self? { get }
+    /// The value of a key member of this list's elements that an element leaves out.
+    func keyDefault(_ name: String) -> JSONValue?
+}
+
+extension OwnershipSchema {
+    /// The structure of a value, which decides where the schema does not.
+    func structure(of value: JSONValue) -> FieldStructure {
+        guard case .free = self.structure else { return self.structure }
+        switch value {
+        case .object, .null: return .members
+        case .bool, .integer, .double, .string, .array: return .whole(.any)
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package import KubernetesAPI
+package import Wire
+
+/// The preparation of some kinds before validation: sets derived values, and those that a write preserves.
+///
+/// Names, uid, times and generation are set before; addresses and all that needs more than the object come elsewhere.
+package enum ObjectPreparation {
+    /// Prepares a new object, which has its name and uid.
+    package static func create(_ object: inout Message, _ gates: FeatureGates = FeatureGates()) {
+        DisabledFeatures.drop(from: &object, unlessIn: nil, gates)
+        switch object.schema {
+        case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, object: &object, JobSelector.generate)
+        // The label with its name is a default, and a generated name came after those.
+        case CoreV1.Namespace.schema: Defaults.apply(to: &object)
+        case AppsV1.DaemonSet.schema:
+            Self.edit(AppsV1.DaemonSet.self, object: &object) {
+                TemplateGeneration.set(max(1, TemplateGeneration.of($0.metadata)), on: &$0.metadata)
+            }
+        default: Self.normalize(&object, gates)
+        }
+    }
+
+    /// Gives a new Job, whose defaults are set and tracked, back the labels that it came with: one that came without
+    /// gets those of its pods once their selector is generated.
+    package static func deferInheritedLabels(of object: inout Message, sent: Message) {
+        guard object.schema == BatchV1.Job.schema else { return }
+        Self.edit(BatchV1.Job.self, object: &object) { job in
+            if job.spec.manualSelector != true { job.metadata.labels = ObjectMetadata.of(sent).labels }
+        }
+    }
+
+    /// The steps that creates and updates share.
+    private static func normalize(_ object: inout Message, _ gates: FeatureGates) {
+        switch object.schema {
+        case AppsV1.StatefulSet.schema where gates.has(.maxUnavailableStatefulSet):
+            Self.edit(AppsV1.StatefulSet.self, object: &object) { set in
+                guard var rolling = set.spec.updateStrategy.rollingUpdate else { return }
+                rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString(1)
+                set.spec.updateStrategy.rollingUpdate = rolling
+            }
+        case CoreV1.PersistentVolumeClaim.schema:
+            Self.edit(CoreV1.PersistentVolumeClaim.self, object: &object) { VolumeDataSource.align(&$0.spec) }
+        case APIExtensionsV1.CustomResourceDefinition.schema:
+            Self.edit(
+                APIExtensionsV1.CustomResourceDefinition.self,
+                object: &object,
+                DefinitionStatus.noteStoredVersion
+            )
+        case CoreV1.ServiceAccount.schema:
+            Self.edit(CoreV1.ServiceAccount.self, object: &object) { account in
+                account.secrets = account.secrets.map { secret in CoreV1.ObjectReference { $0.name = secret.name } }
+            }
+        case CoreV1.Node.schema: Self.edit(CoreV1.Node.self, object: &object) { $0.spec.configSource = nil }
+        default: break
+        }
+    }
+
+    /// Prepares a change of an object, through its own address or through a subresource.
+    package static func update(
+        _ object: inout Message,
+        from old: Message,
+        subresource: String,
+        _ gates: FeatureGates = FeatureGates()
+    ) {
+        if object.schema == CoreV1.Pod.schema {
+            let oldPod = CoreV1.Pod(underlying: old)
+            Self.edit(CoreV1.Pod.self, object: &object) {
+                $0 = PodPart.change(of: oldPod, to: $0, through: subresource)
+            }
+        }
+        DisabledFeatures.drop(from: &object, unlessIn: old, gates)
+        // Only its own subresource takes a finalizer off a namespace's spec.
+        if object.schema == CoreV1.Namespace.schema, subresource != "finalize" {
+            let finalizers = CoreV1.Namespace(underlying: old).spec.finalizers
+            Self.edit(CoreV1.Namespace.self, object: &object) { $0.spec.finalizers = finalizers }
+        }
+        guard subresource.isEmpty else { return }
+        switch object.schema {
+        case AppsV1.DaemonSet.schema:
+            let oldSet = AppsV1.DaemonSet(underlying: old)
+            Self.edit(AppsV1.DaemonSet.self, object: &object) { set in
+                let generation = TemplateGeneration.of(oldSet.metadata)
+                let isChanged = set.spec.template != oldSet.spec.template
+                TemplateGeneration.set(isChanged ? generation &+ 1 : generation, on: &set.metadata)
+            }
+        default: Self.normalize(&object, gates)
+        }
+    }
+
+    private static func edit<T: TypedMessage>(_ type: T.Type, object: inout Message, _ body: (inout T) -> Void) {
+        var view = T(underlying: object)
+        body(&view)
+        object = view.underlying
+    }
+}
+
+extension ObjectPreparation {
+    /// The parts of a pod that have addresses of their own: a write through one changes nothing else.
+    private enum PodPart {
+        /// The pod that results from writing `sent` through a subresource.
+        static func change(of old: CoreV1.Pod, to sent: CoreV1.Pod, through subresource: String) -> CoreV1.Pod {
+            var pod = old
+            switch subresource {
+            case "ephemeralcontainers": pod.spec.ephemeralContainers = sent.spec.ephemeralContainers
+            case "resize": Self.resize(&pod, as: sent.spec)
+            case "status":
+                pod = sent
+                pod.status.qosClass = sent.status.qosClass.orDefault(old.status.qosClass)
+            default: return sent
+            }
+            return pod
+        }
+
+        /// Containers keep their order, whatever was sent; the node is to see that something is proposed to it.
+        private static func resize(_ pod: inout CoreV1.Pod, as sent: CoreV1.PodSpec) {
+            let old = pod.spec
+            Self.resize(&pod.spec.containers, as: sent.containers)
+            Self.resize(&pod.spec.initContainers, as: sent.initContainers)
+            func resources(_ spec: CoreV1.PodSpec) -> [CoreV1.ResourceRequirements] {
+                (spec.containers + spec.initContainers.filter { $0.restartPolicy == "Always" }).map(\.resources)
+            }
+            if resources(pod.spec) != resources(old) { pod.status.resize = "Proposed" }
+        }
+
+        private static func resize(_ containers: inout [CoreV1.Container], as sent: [CoreV1.Container]) {
+            let sent = Dictionary(sent.map { ($0.name, $0) }) { first, _ in first }
+            for index in containers.indices {
+                guard let wanted = sent[containers[index].name] else { continue }
+                containers[index].resources = wanted.resources
+                containers[index].resizePolicy = wanted.resizePolicy
+            }
+        }
+    }
+}

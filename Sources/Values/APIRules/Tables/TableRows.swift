@@ -1,0 +1,120 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import Wire
+
+/// The printer columns of each kind, as kube-apiserver sends them to `kubectl get`, and the cells under them.
+enum TableRows {
+    /// By message type; kinds that are not here show their name and the time of their creation.
+    static let functions = Self.table.functions
+
+    /// The printer columns of a kind.
+    static func columns(of schema: MessageSchema) -> [TableColumn] {
+        Self.table.columns[schema] ?? TableColumn.general
+    }
+
+    private static let table: Registration = {
+        var rows = Registration()
+        Self.addPods(&rows)
+        Self.addNodes(&rows)
+        Self.addWorkloads(&rows)
+        Self.addBatch(&rows)
+        Self.addServices(&rows)
+        Self.addIngresses(&rows)
+        Self.addConfiguration(&rows)
+        Self.addEvents(&rows)
+        Self.addStorage(&rows)
+        Self.addStorageDrivers(&rows)
+        Self.addDevices(&rows)
+        Self.addPolicy(&rows)
+        Self.addAutoscaling(&rows)
+        Self.addAccess(&rows)
+        Self.addServer(&rows)
+        Self.addMetrics(&rows)
+        return rows
+    }()
+
+    /// Collects functions on typed views.
+    struct Registration {
+        fileprivate(set) var functions: [MessageSchema: @Sendable (Message, Instant) -> TableRow] = [:]
+        fileprivate(set) var columns: [MessageSchema: [TableColumn]] = [:]
+
+        /// - Parameter cells: makes one cell per column, given the object, its name and its age.
+        mutating func add<T: TypedMessage>(
+            _ type: T.Type,
+            columns: [TableColumn],
+            _ cells: @escaping @Sendable (T, _ name: JSONValue, _ age: JSONValue, Instant) -> [JSONValue]
+        ) {
+            self.addRow(type, columns: columns) { view, now in
+                let metadata = ObjectMetadata.of(view.underlying)
+                let age = HumanDuration.age(of: metadata.creationTimestamp, at: now)
+                return TableRow(cells: cells(view, .string(metadata.name), .string(age), now))
+            }
+        }
+
+        mutating func addRow<T: TypedMessage>(
+            _ type: T.Type,
+            columns: [TableColumn],
+            _ row: @escaping @Sendable (T, Instant) -> TableRow
+        ) {
+            self.register(T.schema, columns: columns) { message, now in row(T(underlying: message), now) }
+        }
+
+        /// Declares a kind that shows only its name and the time of its creation.
+        mutating func addNameAndCreation<T: TypedMessage>(_ type: T.Type) {
+            self.register(T.schema, columns: [.objectName(), .date("Created At")], row: nil)
+        }
+
+        @inline(never)
+        private mutating func register(
+            _ schema: MessageSchema,
+            columns: [TableColumn],
+            row: (@Sendable (Message, Instant) -> TableRow)?
+        ) {
+            self.columns[schema] = columns
+            self.functions[schema] = row
+        }
+    }
+}
+
+/// Texts that cells of many kinds share.
+enum CellText {
+    static let none = "<none>"
+    static let unset = "<unset>"
+    static let unknown = "<unknown>"
+
+    /// The text, or `<none>`.
+    static func orNone(_ text: String?) -> String { (text ?? "").orDefault(Self.none) }
+
+    static func bool(_ value: Bool?) -> String { value.map { $0 ? "True" : "False" } ?? Self.unset }
+
+    /// `a=b,c=d`, or `<none>`.
+    static func labels(_ labels: [String: String]) -> String {
+        Self.orNone(labels.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }.joined(separator: ","))
+    }
+
+    /// The selector as queries write it; `<none>` for none or an empty one.
+    static func selector(_ selector: MetaV1.LabelSelector?) -> String {
+        guard let selector else { return Self.none }
+        return (try? LabelSelector(selector)).map { Self.orNone($0.description) } ?? "<error>"
+    }
+
+    /// At most three, then how many more there are.
+    static func few(_ items: [String], separator: String = ",") -> String {
+        let shown = items.prefix(3).joined(separator: separator)
+        return items.count > 3 ? "\(shown) + \(items.count - 3) more..." : shown
+    }
+
+    static func names(_ containers: [CoreV1.Container]) -> JSONValue {
+        .string(containers.map(\.name).joined(separator: ","))
+    }
+
+    static func images(_ containers: [CoreV1.Container]) -> JSONValue {
+        .string(containers.map(\.image).joined(separator: ","))
+    }
+}
+
+extension JSONValue {
+    static func count(_ number: Int) -> JSONValue { .integer(Int64(number)) }
+    static func count(_ number: Int32?) -> JSONValue { .integer(Int64(number ?? 0)) }
+}

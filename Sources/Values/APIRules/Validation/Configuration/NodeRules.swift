@@ -1,0 +1,73 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of Nodes.
+enum NodeRules {
+    private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(CoreV1.Node.self) { node in
+            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status)
+                + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
+        }
+        table.onStatus(CoreV1.Node.self) { node, _ in Self.amountErrors(node.status) }
+        table.onUpdate(CoreV1.Node.self) { node, old in
+            var errors: [FieldError] = []
+            if !old.spec.podCIDRs.isEmpty, node.spec.podCIDRs != old.spec.podCIDRs {
+                errors.append(
+                    .forbidden("spec.podCIDRs", "node updates may not change podCIDR except from \"\" to valid")
+                )
+            }
+            if node.spec.externalID != old.spec.externalID {
+                errors.append(.forbidden("spec.externalID", "may not be updated"))
+            }
+            if !old.spec.providerID.isEmpty, node.spec.providerID != old.spec.providerID {
+                let detail = "node updates may not change providerID except from \"\" to valid"
+                errors.append(.forbidden("spec.providerID", detail))
+            }
+            return errors
+        }
+    }
+
+    private static func amountErrors(_ status: CoreV1.NodeStatus) -> [FieldError] {
+        [("capacity", status.capacity), ("allocatable", status.allocatable)].flatMap { field, amounts in
+            amounts.sorted { $0.key < $1.key }.flatMap { name, quantity in
+                QuotaNames.errors(ofAmount: quantity.amount, of: name, FieldPath("status.\(field).\(name)"))
+            }
+        }
+    }
+
+    private static func taintErrors(_ taints: [CoreV1.Taint]) -> [FieldError] {
+        // Kubernetes looks for them here.
+        let path: FieldPath = "metadata.taints"
+        var seen: TextSet = []
+        return taints.enumerated().flatMap { index, taint -> [FieldError] in
+            let place = path.index(index)
+            var errors = Check.name(taint.key, at: place.child("key"), rule: NameRules.qualifiedName)
+            let messages = NameRules.labelValue(taint.value)
+            if !messages.isEmpty {
+                errors.append(.invalid(place.child("value"), taint.value, messages.joined(separator: ";")))
+            }
+            errors += Check.oneOf(taint.effect, supported: Self.effects, at: place.child("effect"))
+            if !seen.insert("\(taint.key)/\(taint.effect)").inserted {
+                let texts = [("Key", taint.key), ("Value", taint.value), ("Effect", taint.effect)]
+                let fields = texts.map { "\($0):\(GoSyntax.quoted($1)), " }.joined()
+                var error = FieldError.duplicate(place, .raw("core.Taint{\(fields)TimeAdded:(*v1.Time)(nil)}"))
+                error.detail = "taints must be unique by key and effect pair"
+                errors.append(error)
+            }
+            return errors
+        }
+    }
+
+    /// A node has one network for its pods of each family.
+    private static func networkErrors(_ networks: [String], _ path: FieldPath) -> [FieldError] {
+        var errors = networks.enumerated().flatMap { Check.network($1, path.index($0)) }
+        let families = Set(networks.map { $0.contains(":") })
+        if networks.count > families.count {
+            let detail = "may specify no more than one CIDR for each IP family"
+            errors.append(.invalid(path, .raw(GoSyntax.list(networks)), detail))
+        }
+        return errors + Check.unique(networks.enumerated().map { ($1, path.index($0)) })
+    }
+}

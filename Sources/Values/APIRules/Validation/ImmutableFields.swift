@@ -1,0 +1,106 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// The fields that a write may not change, by kind.
+///
+/// Only those are here that are fixed whatever else the object holds; the others have rules of their own.
+enum ImmutableFields {
+    /// A field, with what is said of its change where that is not what is said of most.
+    struct Field: ExpressibleByStringLiteral {
+        var path: String
+        /// The place that Kubernetes names, odd as it is.
+        var place: String
+        var forbidden: String?
+
+        init(stringLiteral path: String) { self.init(path) }
+
+        init(_ path: String, place: String? = nil, forbidden: String? = nil) {
+            self.path = path
+            self.place = place ?? path
+            self.forbidden = forbidden
+        }
+    }
+
+    /// By message type; `DeclaredPathTests` holds the paths against the schema.
+    static let table: [MessageSchema: [Field]] = [
+        AppsV1.Deployment.schema: ["spec.selector"],
+        AppsV1.ReplicaSet.schema: ["spec.selector"],
+        AppsV1.DaemonSet.schema: ["spec.selector"],
+        AppsV1.ControllerRevision.schema: ["data"],
+        BatchV1.Job.schema: [
+            "spec.selector", "spec.completionMode", "spec.podFailurePolicy", "spec.backoffLimitPerIndex",
+            "spec.managedBy", "spec.successPolicy",
+        ],
+        CoreV1.Secret.schema: ["type"],
+        CoreV1.PersistentVolume.schema: [Field("spec.volumeMode", place: "volumeMode")],
+        CoreV1.PersistentVolumeClaim.schema: [Field("spec.volumeMode", place: "volumeMode")],
+        CoreV1.ResourceQuota.schema: ["spec.scopes"],
+        DiscoveryV1.EndpointSlice.schema: ["addressType"],
+        NetworkingV1.IngressClass.schema: ["spec.controller"],
+        NodeV1.RuntimeClass.schema: ["handler"],
+        SchedulingV1.PriorityClass.schema: [
+            Field("value", forbidden: "may not be changed in an update."), "preemptionPolicy",
+        ],
+        StorageV1.CSIDriver.schema: [
+            Field("spec.attachRequired", place: "spec.attachedRequired"), "spec.volumeLifecycleModes",
+        ],
+        StorageV1.CSIStorageCapacity.schema: ["nodeTopology", "storageClassName"],
+        StorageV1.StorageClass.schema: [
+            Field("parameters", forbidden: "updates to parameters are forbidden."),
+            Field("provisioner", forbidden: "updates to provisioner are forbidden."),
+            Field("reclaimPolicy", forbidden: "updates to reclaimPolicy are forbidden."), "volumeBindingMode",
+        ],
+        StorageV1.VolumeAttachment.schema: ["spec"],
+        StorageV1beta1.VolumeAttributesClass.schema: [
+            Field("driverName", forbidden: "updates to driverName are forbidden."),
+            Field("parameters", forbidden: "updates to parameters are forbidden."),
+        ],
+        CertificatesV1alpha1.ClusterTrustBundle.schema: ["spec.signerName"],
+        CertificatesV1.CertificateSigningRequest.schema: ["spec"],
+        ResourceV1beta1.ResourceClaim.schema: ["spec"],
+        ResourceV1beta1.ResourceClaimTemplate.schema: ["spec"],
+        ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
+    ]
+
+    static func errors(_ object: Message, from old: Message) -> [FieldError] {
+        (Self.table[object.schema] ?? []).compactMap { field in
+            guard let path = MessagePath(object.schema, field.path) else { return nil }
+            let value = path.value(in: object)
+            guard value != path.value(in: old) else { return nil }
+            let place = FieldPath(field.place)
+            if let forbidden = field.forbidden { return .forbidden(place, forbidden) }
+            return .invalid(place, BadValue(value), Check.immutable)
+        }
+    }
+}
+
+extension BadValue {
+    /// A moment as Go prints it: `2020-01-01 00:00:00 +0000 UTC`.
+    init(secondsSinceEpoch seconds: Int64) {
+        self = .raw(TimeText.encode(seconds: seconds).replacing("T", with: " ").replacing("Z", with: " +0000 UTC"))
+    }
+    /// A value as Kubernetes' messages print it; messages other than selectors only by their type.
+    init(_ value: Value?) {
+        switch value {
+        case nil: self = .null
+        case .string(let text): self = .string(text)
+        case .int(let number): self = .integer(number)
+        case .bool(let bool): self = .bool(bool)
+        case .map(let entries):
+            let texts = entries.dictionary { entry in
+                if case .string(let text) = entry { text } else { nil as String? }
+            }
+            self = .raw(GoSyntax.map(texts))
+        case .message(let message):
+            let selector = MetaV1.LabelSelector(.message(message)).map(GoSyntax.selector)
+            self = .raw(
+                selector ?? String(decoding: MessageJSONEncoder.encode(message, withTypeMeta: false), as: UTF8.self)
+            )
+        case .list(let elements):
+            let texts = elements.compactMap { if case .string(let text) = $0 { text } else { nil as String? } }
+            self = .raw(GoSyntax.list(texts))
+        default: self = .raw("")
+        }
+    }
+}

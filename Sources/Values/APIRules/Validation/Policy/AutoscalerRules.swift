@@ -1,0 +1,85 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of HorizontalPodAutoscalers, done in their storage version `v2`.
+enum AutoscalerRules {
+    private static let periodSecondsMax: Int32 = 1800
+    private static let windowSecondsMax: Int32 = 3600
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(AutoscalingV2.HorizontalPodAutoscaler.self) { autoscaler in
+            let path: FieldPath = "spec"
+            let spec = autoscaler.spec
+            return Self.replicaErrors(spec, path)
+                + Self.errors(spec.scaleTargetRef, path.child("scaleTargetRef"))
+                + MetricRules.errors(spec, path.child("metrics"))
+                + Self.errors(spec.behavior?.scaleUp, path.child("behavior.scaleUp"))
+                + Self.errors(spec.behavior?.scaleDown, path.child("behavior.scaleDown"))
+        }
+    }
+
+    /// The errors of `minReplicas`, which may be 0 with `HPAScaleToZero`, or where it was 0 before.
+    static func minimumErrors(_ object: Message, from old: Message?, features: FeatureGates) -> [FieldError] {
+        typealias Autoscaler = AutoscalingV2.HorizontalPodAutoscaler
+        guard object.schema == Autoscaler.schema, let minimum = Autoscaler(underlying: object).spec.minReplicas else {
+            return []
+        }
+        let wasZero = old.map { Autoscaler(underlying: $0).spec.minReplicas == 0 } ?? false
+        let bound: Int32 = wasZero || features.has(.hpaScaleToZero) ? 0 : 1
+        guard minimum < bound else { return [] }
+        return [.invalid("spec.minReplicas", .integer(minimum), "must be greater than or equal to \(bound)")]
+    }
+
+    private static func replicaErrors(
+        _ spec: AutoscalingV2.HorizontalPodAutoscalerSpec,
+        _ path: FieldPath
+    ) -> [FieldError] {
+        var errors: [FieldError] = []
+        let (min, max) = (spec.minReplicas, spec.maxReplicas)
+        let place = path.child("maxReplicas")
+        if max < 1 { errors.append(.invalid(place, .integer(max), "must be greater than 0")) }
+        if let min, max < min {
+            errors.append(.invalid(place, .integer(max), "must be greater than or equal to `minReplicas`"))
+        }
+        return errors
+    }
+
+    static func errors(_ reference: AutoscalingV2.CrossVersionObjectReference, _ path: FieldPath) -> [FieldError] {
+        [("kind", reference.kind), ("name", reference.name)].flatMap { field, value in
+            let place = path.child(field)
+            return value.isEmpty ? [.required(place)] : Check.name(value, at: place, rule: NameRules.pathSegment)
+        }
+    }
+
+    private static func errors(_ rules: AutoscalingV2.HPAScalingRules?, _ path: FieldPath) -> [FieldError] {
+        guard let rules else { return [] }
+        var errors: [FieldError] = []
+        if let seconds = rules.stabilizationWindowSeconds {
+            let place = path.child("stabilizationWindowSeconds")
+            if seconds < 0 {
+                errors.append(.invalid(place, .integer(seconds), "must be greater than or equal to zero"))
+            }
+            errors += Self.limitErrors(seconds, max: Self.windowSecondsMax, place)
+        }
+        let selections = ["Disabled", "Max", "Min"]
+        if let policy = rules.selectPolicy, !selections.contains(policy) {
+            errors.append(.notSupported(path.child("selectPolicy"), policy, selections))
+        }
+        let place = path.child("policies")
+        if rules.policies.isEmpty { errors.append(.required(place, "must specify at least one Policy")) }
+        for (index, policy) in rules.policies.enumerated() {
+            let place = place.index(index)
+            if !["Percent", "Pods"].contains(policy.type) {
+                errors.append(.notSupported(place.child("type"), policy.type, ["Percent", "Pods"]))
+            }
+            errors += Check.positive(policy.value, place.child("value"))
+            errors += Check.positive(policy.periodSeconds, place.child("periodSeconds"))
+            errors += Self.limitErrors(policy.periodSeconds, max: Self.periodSecondsMax, place.child("periodSeconds"))
+        }
+        return errors
+    }
+
+    private static func limitErrors(_ value: Int32, max: Int32, _ path: FieldPath) -> [FieldError] {
+        value > max ? [.invalid(path, .integer(value), "must be less than or equal to \(max)")] : []
+    }
+}

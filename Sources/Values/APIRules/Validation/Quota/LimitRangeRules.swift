@@ -1,0 +1,97 @@
+internal import KubernetesAPI
+
+/// Validation of LimitRanges.
+enum LimitRangeRules {
+    private static let types: TextSet = ["Pod", "Container", "PersistentVolumeClaim"]
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(CoreV1.LimitRange.self) { range in
+            var seen: TextSet = []
+            return range.spec.limits.enumerated().flatMap { index, limit -> [FieldError] in
+                let path = FieldPath("spec.limits").index(index)
+                var errors = Self.typeErrors(limit.type, path.child("type"))
+                if !seen.insert(limit.type).inserted {
+                    errors.append(.duplicate(path.child("type"), .string(limit.type)))
+                }
+                return errors + Self.errors(limit, path)
+            }
+        }
+    }
+
+    private static func typeErrors(_ type: String, _ path: FieldPath) -> [FieldError] {
+        let errors = Check.name(type, at: path, rule: NameRules.qualifiedName)
+        guard errors.isEmpty, !type.contains("/"), !Self.types.contains(type) else { return errors }
+        return [.invalid(path, type, "must be a standard limit type or fully qualified")]
+    }
+
+    private static func errors(_ limit: CoreV1.LimitRangeItem, _ path: FieldPath) -> [FieldError] {
+        let isOfPods = limit.type == "Pod" || limit.type == "Container"
+        func names(_ amounts: [String: Resource.Quantity], _ field: String) -> [FieldError] {
+            amounts.keys.sorted().flatMap { name in
+                let place = path.child(field).key(name)
+                return isOfPods ? QuotaNames.containerErrors(name, place) : QuotaNames.errors(name, place)
+            }
+        }
+        var errors = names(limit.max, "max") + names(limit.min, "min")
+        if limit.type == "Pod" {
+            for (field, amounts) in [("default", limit.default), ("defaultRequest", limit.defaultRequest)] {
+                guard !amounts.isEmpty else { continue }
+                errors.append(.forbidden(path.child(field), "may not be specified when `type` is 'Pod'"))
+            }
+        } else {
+            errors += names(limit.default, "default") + names(limit.defaultRequest, "defaultRequest")
+        }
+        if limit.type == "PersistentVolumeClaim", limit.min["storage"] == nil, limit.max["storage"] == nil {
+            let detail = "either minimum or maximum storage value is required, but neither was provided"
+            errors.append(.required(path.child("limits"), detail))
+        }
+        errors += names(limit.maxLimitRequestRatio, "maxLimitRequestRatio")
+        var all = TextSet(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
+        if limit.type != "Pod" { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
+        return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
+    }
+
+    /// The amounts of one resource must fit each other.
+    private static func amountErrors(
+        in limit: CoreV1.LimitRangeItem,
+        name: String,
+        at path: FieldPath
+    ) -> [FieldError] {
+        let isPod = limit.type == "Pod"
+        let (min, max) = (limit.min[name]?.amount, limit.max[name]?.amount)
+        let standard = isPod ? nil : limit.default[name]?.amount
+        let request = isPod ? nil : limit.defaultRequest[name]?.amount
+        var errors: [FieldError] = []
+        func compare(
+            _ low: Quantity?,
+            named lowName: String,
+            with high: Quantity?,
+            named highName: String,
+            field: String
+        ) {
+            guard let low, let high, low > high else { return }
+            let shown = field == "min" || field == "default" && lowName == "min" ? low : request ?? high
+            let detail = "\(lowName) value \(low) is greater than \(highName) value \(high)"
+            errors.append(.invalid(path.child(field).key(name), shown.description, detail))
+        }
+        compare(min, named: "min", with: max, named: "max", field: "min")
+        compare(min, named: "min", with: request, named: "default request", field: "defaultRequest")
+        compare(request, named: "default request", with: max, named: "max", field: "defaultRequest")
+        compare(request, named: "default request", with: standard, named: "default limit", field: "defaultRequest")
+        compare(min, named: "min", with: standard, named: "default", field: "default")
+        if let standard, let max, standard > max {
+            let detail = "default value \(standard) is greater than max value \(max)"
+            errors.append(.invalid(path.child("default").key(name), max.description, detail))
+        }
+        if let ratio = limit.maxLimitRequestRatio[name]?.amount, ratio < Quantity(1) {
+            let place = path.child("maxLimitRequestRatio").key(name)
+            errors.append(.invalid(place, ratio.description, "ratio \(ratio) is less than 1"))
+        }
+        let isShared = !name.contains("/") && !name.hasPrefix("hugepages-")
+        if !isShared, let standard, let request, standard != request {
+            let detail = "default value \(standard) must equal to defaultRequest value \(request) in \(name)"
+            errors.append(.invalid(path.child("defaultRequest").key(name), request.description, detail))
+        }
+        return errors
+    }
+}

@@ -1,0 +1,98 @@
+internal import KubernetesAPI
+
+/// Validation of ResourceQuotas.
+enum ResourceQuotaRules {
+    private static let scopes: TextSet = [
+        "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity",
+    ]
+    private static let existing: TextSet = [
+        "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "CrossNamespacePodAffinity",
+    ]
+    private static let existingOnly =
+        "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, "
+        + "ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity"
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(CoreV1.ResourceQuota.self) { Self.errors($0.spec, "spec") }
+        table.onStatus(CoreV1.ResourceQuota.self) { quota, _ in
+            Self.errors(quota.status.hard, "status.hard") + Self.errors(quota.status.used, "status.used")
+        }
+    }
+
+    private static func errors(_ amounts: [String: Resource.Quantity], _ path: FieldPath) -> [FieldError] {
+        amounts.sorted { $0.key < $1.key }.flatMap { name, quantity in
+            QuotaNames.quotaErrors(name, path.key(name))
+                + QuotaNames.errors(ofAmount: quantity.amount, of: name, path.key(name))
+        }
+    }
+
+    private static func errors(_ spec: CoreV1.ResourceQuotaSpec, _ path: FieldPath) -> [FieldError] {
+        var errors = Self.errors(spec.hard, path.child("hard"))
+        let names = spec.hard.keys.sorted()
+        let shown = BadValue.raw(GoSyntax.list(spec.scopes, of: "core.ResourceQuotaScope"))
+        for scope in spec.scopes {
+            let place = path.child("scopes")
+            if !Self.scopes.contains(scope) { errors.append(.invalid(place, shown, "unsupported scope")) }
+            errors += Self.misfits(scope, names).map { _ in
+                .invalid(place, shown, "unsupported scope applied to resource")
+            }
+        }
+        if Self.isContradictory(spec.scopes) {
+            errors.append(.invalid(path.child("scopes"), shown, "conflicting scopes"))
+        }
+        guard let selector = spec.scopeSelector else { return errors }
+        let place = path.child("scopeSelector").child("matchExpressions")
+        for requirement in selector.matchExpressions { errors += Self.errors(in: requirement, names: names, at: place) }
+        if Self.isContradictory(selector.matchExpressions.map(\.scopeName)) {
+            errors.append(.invalid(place, shown, "conflicting scopes"))
+        }
+        return errors
+    }
+
+    private static func errors(
+        in requirement: CoreV1.ScopedResourceSelectorRequirement,
+        names: [String],
+        at path: FieldPath
+    ) -> [FieldError] {
+        var errors: [FieldError] = []
+        let scope = requirement.scopeName
+        if !Self.scopes.contains(scope) {
+            errors.append(.invalid(path.child("scopeName"), scope, "unsupported scope"))
+        }
+        errors += Self.misfits(scope, names).map { _ in
+            .invalid(path, scope, "unsupported scope applied to resource")
+        }
+        if Self.existing.contains(scope), requirement.operator != "Exists" {
+            errors.append(.invalid(path.child("operator"), requirement.operator, Self.existingOnly))
+        }
+        switch requirement.operator {
+        case "In", "NotIn":
+            guard requirement.values.isEmpty else { break }
+            let detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
+            errors.append(.required(path.child("values"), detail))
+        case "Exists", "DoesNotExist":
+            guard !requirement.values.isEmpty else { break }
+            let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
+            errors.append(.invalid(path.child("values"), .raw(GoSyntax.list(requirement.values)), detail))
+        default:
+            errors.append(.invalid(path.child("operator"), requirement.operator, "not a valid selector operator"))
+        }
+        return errors
+    }
+
+    /// The resource names that a quota scope does not support.
+    private static func misfits(_ scope: String, _ names: [String]) -> [String] {
+        guard Self.scopes.contains(scope) else { return [] }
+        return names.filter { name in
+            guard QuotaNames.isQuota(name), name != "pods" else { return false }
+            if scope == "BestEffort" { return true }
+            return !["cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"].contains(name)
+        }
+    }
+
+    private static func isContradictory(_ scopes: [String]) -> Bool {
+        [["BestEffort", "NotBestEffort"], ["Terminating", "NotTerminating"]].contains { pair in
+            pair.allSatisfy(scopes.contains)
+        }
+    }
+}

@@ -1,0 +1,101 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of service endpoints.
+enum EndpointRules {
+    private static let endpointsMax = 1000
+    private static let portsMax = 20_000
+    private static let addressesMax = 100
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(DiscoveryV1.EndpointSlice.self) { slice in
+            var errors = Check.oneOf(slice.addressType, supported: ["FQDN", "IPv4", "IPv6"], at: "addressType")
+            errors += Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
+            return errors + Self.errors(slice.ports, "ports")
+        }
+        table.always(CoreV1.Endpoints.self) { endpoints in
+            endpoints.subsets.enumerated().flatMap { index, subset in
+                Self.errors(subset, FieldPath("subsets").index(index))
+            }
+        }
+    }
+
+    private static func errors(
+        in endpoints: [DiscoveryV1.Endpoint],
+        type: String,
+        at path: FieldPath
+    ) -> [FieldError] {
+        if endpoints.count > Self.endpointsMax {
+            return [.tooMany(path, count: endpoints.count, max: Self.endpointsMax)]
+        }
+        return endpoints.enumerated().flatMap { index, endpoint -> [FieldError] in
+            let place = path.index(index).child("addresses")
+            if endpoint.addresses.isEmpty { return [.required(place, "must contain at least 1 address")] }
+            if endpoint.addresses.count > Self.addressesMax {
+                return [.tooMany(place, count: endpoint.addresses.count, max: Self.addressesMax)]
+            }
+            return endpoint.addresses.enumerated().flatMap { addressIndex, address in
+                Self.errors(in: address, type: type, at: place.index(addressIndex))
+            } + Self.nameErrors(endpoint, path.index(index))
+        }
+    }
+
+    private static func nameErrors(_ endpoint: DiscoveryV1.Endpoint, _ path: FieldPath) -> [FieldError] {
+        let zones = (endpoint.hints?.forZones ?? []).enumerated().map { index, zone in
+            (value: zone.name, path: path.child("hints.forZones").index(index).child("name"))
+        }
+        return Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
+            + Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
+            + Check.unique(zones) + zones.flatMap { Check.name($0.value, at: $0.path, rule: NameRules.labelValue) }
+    }
+
+    private static func errors(in address: String, type: String, at path: FieldPath) -> [FieldError] {
+        switch type {
+        case "IPv4", "IPv6":
+            (IPAddress(address)?.isIPv4 == (type == "IPv4")
+                ? [] : [.invalid(path, address, "must be a valid \(type) address")])
+                + Check.nonSpecialAddress(address, path)
+        case "FQDN": Check.name(address, at: path, rule: NameRules.dnsSubdomain)
+        default: []
+        }
+    }
+
+    private static func errors(_ ports: [DiscoveryV1.EndpointPort], _ path: FieldPath) -> [FieldError] {
+        if ports.count > Self.portsMax { return [.tooMany(path, count: ports.count, max: Self.portsMax)] }
+        var names: TextSet = []
+        return ports.enumerated().flatMap { index, port -> [FieldError] in
+            let place = path.index(index)
+            let name = port.name ?? ""
+            var errors = name.isEmpty ? [] : Check.name(name, at: place.child("name"), rule: NameRules.dnsLabel)
+            if !names.insert(name).inserted { errors.append(.duplicate(place.child("name"), .string(name))) }
+            return errors + Check.oneOf(ifSet: port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+                + Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
+        }
+    }
+
+    private static func errors(_ subset: CoreV1.EndpointSubset, _ path: FieldPath) -> [FieldError] {
+        var errors: [FieldError] = []
+        if subset.addresses.isEmpty, subset.notReadyAddresses.isEmpty {
+            errors.append(.required(path, "must specify `addresses` or `notReadyAddresses`"))
+        }
+        for (name, addresses) in [("addresses", subset.addresses), ("notReadyAddresses", subset.notReadyAddresses)] {
+            for (index, address) in addresses.enumerated() {
+                let place = path.child(name).index(index)
+                errors += Check.ipAddress(address.ip, place.child("ip"))
+                errors += Check.name(unlessEmpty: address.hostname, place.child("hostname"), NameRules.dnsLabel)
+                errors += Check.name(ifSet: address.nodeName, place.child("nodeName"), NameRules.dnsSubdomain)
+                errors += Check.nonSpecialAddress(address.ip, place.child("ip"))
+            }
+        }
+        for (index, port) in subset.ports.enumerated() {
+            let place = path.child("ports").index(index)
+            if port.name.isEmpty, subset.ports.count > 1 { errors.append(.required(place.child("name"))) }
+            errors += Check.name(unlessEmpty: port.name, place.child("name"), NameRules.dnsLabel)
+            errors += Check.portNumber(port.port, place.child("port"))
+            errors += Check.oneOf(port.protocol, supported: ["SCTP", "TCP", "UDP"], at: place.child("protocol"))
+            errors += Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
+        }
+        return errors
+    }
+}

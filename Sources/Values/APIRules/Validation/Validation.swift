@@ -1,0 +1,76 @@
+package import KubernetesAPI
+package import Wire
+
+/// Says what is wrong with an object, in Kubernetes' words and order. The object has its defaults.
+package enum Validation {
+    /// Validates an object on create.
+    package static func create(
+        _ object: Message,
+        _ resource: ResourceDefinition,
+        features: FeatureGates = FeatureGates()
+    ) -> [FieldError] {
+        // Reviews and bindings are answered, not kept: they need no name.
+        let isStored = resource.storagePrefix != nil
+        var errors = isStored ? ObjectMetaRules.errors(ObjectMetadata.of(object), resource) : []
+        if let custom = resource.custom { return custom.errors(object, resource, after: errors).eachOnce }
+        errors += AutoscalerRules.minimumErrors(object, from: nil, features: features)
+        errors += ValidationRules.create[object.schema]?(object) ?? []
+        errors += ValidationRules.creation[object.schema]?(object) ?? []
+        return Self.withSchemaErrors(errors, object)
+    }
+
+    /// Validates an object on update.
+    /// - Parameter subresource: where the write came through, `status`, `resize`; "" for the object itself.
+    package static func update(
+        _ object: Message,
+        from old: Message,
+        _ resource: ResourceDefinition,
+        subresource: String = "",
+        features: FeatureGates = FeatureGates()
+    ) -> [FieldError] {
+        let metadata = ObjectMetadata.of(object)
+        var errors = ObjectMetaRules.updateErrors(metadata, from: ObjectMetadata.of(old))
+        errors += ObjectMetaRules.errors(metadata, resource)
+        if let custom = resource.custom { return custom.errors(object, resource, from: old, after: errors).eachOnce }
+        // What most status writes may touch holds nothing that the rules of the spec look at.
+        guard subresource.isEmpty else {
+            if subresource == "status" { errors += ValidationRules.status[object.schema]?(object, old) ?? [] }
+            return (errors + (ValidationRules.part[object.schema]?(object, old, subresource) ?? [])).eachOnce
+        }
+        errors += AutoscalerRules.minimumErrors(object, from: old, features: features)
+        let own = ValidationRules.create[object.schema]?(object) ?? []
+        let change =
+            (ValidationRules.update[object.schema]?(object, old) ?? []) + ImmutableFields.errors(object, from: old)
+        errors += ValidationRules.changesFirst.contains(object.schema) ? change + own : own + change
+        return Self.withSchemaErrors(errors, object)
+    }
+
+    /// The errors that only the API version of a request knows: `events.k8s.io` is stricter than `v1`.
+    /// - Parameters:
+    ///   - object: in the stored version, as is `old`, which a new object has not.
+    ///   - served: the resource in the version of the request.
+    package static func versionErrors(_ object: Message, from old: Message?, served: ResourceDefinition) -> [FieldError]
+    {
+        guard served.schema == EventsV1.Event.schema else { return [] }
+        return EventRules.strictErrors(CoreV1.Event(underlying: object), from: old.map { CoreV1.Event(underlying: $0) })
+    }
+
+    /// Adds what the schema alone can tell, where no rule has spoken of the field or of what it is in.
+    private static func withSchemaErrors(_ errors: [FieldError], _ object: Message) -> [FieldError] {
+        let named = Set(errors.map(\.field))
+        var others = SchemaRules.errors(object).filter { named.isDisjoint(with: $0.field.enclosing) }
+        if object.schema == AppsV1.StatefulSet.schema {
+            // Its pods and claims are validated when they are made.
+            others.removeAll { $0.code == .required || $0.code == .notSupported }
+        }
+        return (errors + others).eachOnce
+    }
+}
+
+extension [FieldError] {
+    /// The same errors, each only where it stands first.
+    var eachOnce: [FieldError] {
+        var seen: Set<FieldError> = []
+        return self.filter { seen.insert($0).inserted }
+    }
+}

@@ -1,0 +1,115 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of Jobs and of a CronJob's job template.
+enum JobRules {
+    private static let managerBytesMax = 63
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(BatchV1.Job.self) { job in
+            let path: FieldPath = "spec"
+            var errors = Self.errors(job.spec, path)
+            if job.spec.selector == nil { errors.append(.required(path.child("selector"))) }
+            return errors + Check.selector(job.spec.selector, path.child("selector"))
+                + WorkloadRules.mismatchErrors(
+                    of: job.spec.template,
+                    selector: job.spec.selector,
+                    path.child("template")
+                )
+        }
+        table.onCreate(BatchV1.Job.self) { job in JobSelector.errors(job) + Self.hostnameErrors(job) }
+        table.onUpdate(BatchV1.Job.self) { job, old in Self.updateErrors(job.spec, from: old) }
+    }
+
+    /// Validates a Job spec except for the selector, which the server generates.
+    static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
+        var errors = Check.nonNegative(spec.parallelism, path.child("parallelism"))
+        errors += Check.nonNegative(spec.completions, path.child("completions"))
+        errors += Check.nonNegative(spec.activeDeadlineSeconds, path.child("activeDeadlineSeconds"))
+        errors += Check.nonNegative(spec.backoffLimit, path.child("backoffLimit"))
+        errors += Check.nonNegative(spec.ttlSecondsAfterFinished, path.child("ttlSecondsAfterFinished"))
+        errors += Check.nonNegative(spec.backoffLimitPerIndex, path.child("backoffLimitPerIndex"))
+        errors += Check.nonNegative(spec.maxFailedIndexes, path.child("maxFailedIndexes"))
+        if spec.maxFailedIndexes != nil, spec.backoffLimitPerIndex == nil {
+            errors.append(.required(path.child("backoffLimitPerIndex"), "when maxFailedIndexes is specified"))
+        }
+        if let manager = spec.managedBy {
+            errors += Check.domainPath(manager, path.child("managedBy"))
+            if manager.utf8.count > Self.managerBytesMax {
+                errors.append(.tooLong(path.child("managedBy"), max: Self.managerBytesMax))
+            }
+        }
+        errors += JobIndexRules.errors(spec, path)
+        errors += PodFailurePolicyRules.errors(spec, path.child("podFailurePolicy"))
+        errors += SuccessPolicyRules.errors(spec, path.child("successPolicy"))
+        if let policy = spec.podReplacementPolicy {
+            // Pods that are still ending cannot be judged by how they ended.
+            let policies = spec.podFailurePolicy == nil ? ["Failed", "TerminatingOrFailed"] : ["Failed"]
+            if !policies.contains(policy) {
+                errors.append(.notSupported(path.child("podReplacementPolicy"), policy, policies))
+            }
+        }
+        errors += PodRules.errors(spec.template, path.child("template"))
+        return errors + Self.restartErrors(spec, path.child("template.spec.restartPolicy"))
+    }
+
+    private static func restartErrors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
+        let policy = spec.template.spec.restartPolicy
+        if policy.isEmpty || policy == "Always" {
+            return [.required(path, #"valid values: "OnFailure", "Never""#)]
+        }
+        let errors = Check.oneOf(policy, supported: ["OnFailure", "Never"], at: path)
+        guard errors.isEmpty, spec.podFailurePolicy != nil, policy != "Never" else { return errors }
+        return [.invalid(path, policy, #"only "Never" is supported when podFailurePolicy is specified"#)]
+    }
+
+    /// The pods of an indexed job have the job's name and their index as host names.
+    private static func hostnameErrors(_ job: BatchV1.Job) -> [FieldError] {
+        guard job.spec.completionMode == "Indexed", let count = job.spec.completions, count > 0 else { return [] }
+        let hostname = "\(job.metadata.name)-\(count - 1)"
+        guard !NameRules.dnsLabel(hostname).isEmpty else { return [] }
+        let detail = "will not able to create pod with invalid DNS label: \(hostname)"
+        return [.invalid("metadata.name", job.metadata.name, detail)]
+    }
+
+    private static func updateErrors(_ spec: BatchV1.JobSpec, from old: BatchV1.Job) -> [FieldError] {
+        var errors: [FieldError] = []
+        let path: FieldPath = "spec"
+        if spec.completions != old.spec.completions {
+            let place = path.child("completions")
+            let value = spec.completions.map { BadValue.integer($0) } ?? .null
+            if spec.completionMode != "Indexed" {
+                errors.append(.invalid(place, value, Check.immutable))
+            } else if spec.completions != nil, spec.completions != spec.parallelism {
+                errors.append(.invalid(place, value, "can only be modified in tandem with spec.parallelism"))
+            }
+        }
+        if spec.template != Self.template(spec.template, allowedFor: old) {
+            let text = String(
+                decoding: MessageJSONEncoder.encode(spec.template.underlying, withTypeMeta: false),
+                as: UTF8.self
+            )
+            errors.append(.invalid(path.child("template"), .raw(text), Check.immutable))
+        }
+        return errors
+    }
+
+    /// The template as it must be: while a job has not started, where its pods go may change.
+    private static func template(
+        _ template: CoreV1.PodTemplateSpec,
+        allowedFor old: BatchV1.Job
+    ) -> CoreV1.PodTemplateSpec {
+        guard old.spec.suspend == true, old.status.startTime == nil else { return old.spec.template }
+        var allowed = old.spec.template
+        allowed.metadata.labels = template.metadata.labels
+        allowed.metadata.annotations = template.metadata.annotations
+        allowed.spec.nodeSelector = template.spec.nodeSelector
+        allowed.spec.tolerations = template.spec.tolerations
+        allowed.spec.schedulingGates = template.spec.schedulingGates
+        // Of the affinity only that to nodes.
+        var affinity = allowed.spec.affinity ?? CoreV1.Affinity()
+        affinity.nodeAffinity = template.spec.affinity?.nodeAffinity
+        allowed.spec.affinity = template.spec.affinity == nil && affinity.underlying.isEmpty ? nil : affinity
+        return allowed
+    }
+}

@@ -1,0 +1,70 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of StatefulSets.
+enum StatefulSetRules {
+    private static let changeable: TextSet = [
+        "replicas", "ordinals", "template", "updateStrategy", "persistentVolumeClaimRetentionPolicy", "minReadySeconds",
+    ]
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(AppsV1.StatefulSet.self) { set in Self.errors(set.spec, "spec") }
+        table.onUpdate(AppsV1.StatefulSet.self) { set, old in
+            let isChanged = set.spec.underlying.schema.fields.contains { field in
+                field.json.map { !Self.changeable.contains($0) } ?? true
+                    && set.spec.underlying[field.number] != old.spec.underlying[field.number]
+            }
+            let detail =
+                "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', "
+                + "'updateStrategy', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
+            return isChanged ? [.forbidden("spec", detail)] : []
+        }
+    }
+
+    private static func errors(_ spec: AppsV1.StatefulSetSpec, _ path: FieldPath) -> [FieldError] {
+        var errors: [FieldError] = []
+        let management = path.child("podManagementPolicy")
+        if spec.podManagementPolicy.isEmpty {
+            errors.append(.required(management))
+        } else if !["OrderedReady", "Parallel"].contains(spec.podManagementPolicy) {
+            errors.append(
+                .invalid(management, spec.podManagementPolicy, "must be 'OrderedReady' or 'Parallel'")
+            )
+        }
+        errors += Self.errors(spec.updateStrategy, path.child("updateStrategy"))
+        let retention = spec.persistentVolumeClaimRetentionPolicy
+        for (field, policy) in [("whenDeleted", retention?.whenDeleted), ("whenScaled", retention?.whenScaled)] {
+            let place = path.child("persistentVolumeClaimRetentionPolicy").child(field)
+            errors += Check.oneOf(ifSet: policy, ["Retain", "Delete"], place)
+        }
+        errors += Check.nonNegative(spec.replicas, path.child("replicas"))
+        errors += Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
+        errors += Check.nonNegative(spec.ordinals?.start, path.child("ordinals.start"))
+        errors += WorkloadRules.selectorErrors(spec.selector, of: "statefulset", path.child("selector"))
+        errors += WorkloadRules.templateErrors(
+            in: spec.template,
+            selector: spec.selector,
+            kind: "StatefulSet",
+            at: path.child("template")
+        )
+        return errors
+    }
+
+    private static func errors(_ strategy: AppsV1.StatefulSetUpdateStrategy, _ path: FieldPath) -> [FieldError] {
+        switch strategy.type {
+        case "": return [.required(path)]
+        case "OnDelete":
+            let detail = "only allowed for updateStrategy 'RollingUpdate'"
+            let value = BadValue.raw("apps.RollingUpdateStatefulSetStrategy{}")
+            return strategy.rollingUpdate == nil ? [] : [.invalid(path.child("rollingUpdate"), value, detail)]
+        case "RollingUpdate":
+            let errors = Check.nonNegative(strategy.rollingUpdate?.partition, path.child("rollingUpdate.partition"))
+            guard let most = strategy.rollingUpdate?.maxUnavailable else { return errors }
+            let place = path.child("rollingUpdate.maxUnavailable")
+            let zero: [FieldError] = WorkloadRules.isZero(most) ? [.invalid(place, BadValue(most), "cannot be 0")] : []
+            return errors + Check.countOrPercent(most, place) + zero + Check.notMoreThanAll(most, place)
+        default:
+            return [.invalid(path, .string(strategy.type), "must be 'RollingUpdate' or 'OnDelete'")]
+        }
+    }
+}

@@ -1,0 +1,123 @@
+internal import KubernetesAPI
+package import Wire
+
+/// API warnings for valid objects: about fields that are deprecated, have no effect or are misleading.
+package enum ObjectWarnings {
+    /// - Parameter old: the object as it was; nil of a new one.
+    package static func texts(of object: Message, from old: Message? = nil) -> [String] {
+        if old == nil, let usage = Self.nameUsages[object.schema] {
+            return Self.name(ObjectMetadata.of(object).name, usage) + Self.ofKind(object, nil)
+        }
+        return Self.ofKind(object, old)
+    }
+
+    /// The uses of an object's name that need a DNS label, for kinds whose names need not be one.
+    private static let nameUsages: [MessageSchema: String] = {
+        let workloads = [
+            CoreV1.ReplicationController.schema, AppsV1.Deployment.schema, AppsV1.ReplicaSet.schema,
+            BatchV1.Job.schema, BatchV1.CronJob.schema,
+        ]
+        var usages = Dictionary(uniqueKeysWithValues: workloads.map { ($0, "Pod names and hostnames") })
+        usages[CoreV1.Pod.schema] = "the Pod's hostname"
+        return usages
+    }()
+
+    private static func name(_ name: String, _ usage: String) -> [String] {
+        let faults = NameRules.dnsLabel(name)
+        guard !faults.isEmpty else { return [] }
+        return [
+            "metadata.name: this is used in \(usage), which can result in surprising behavior; a DNS label is "
+                + "recommended: [\(faults.joined(separator: " "))]"
+        ]
+    }
+
+    private static func ofKind(_ object: Message, _ old: Message?) -> [String] {
+        if let (template, path) = Self.template(of: object) {
+            // Only a change of what is wanted says it again.
+            if let old, ObjectMetadata.of(old).generation == ObjectMetadata.of(object).generation { return [] }
+            return Self.indexedJob(object) + PodWarnings.texts(template.metadata, spec: template.spec, at: path)
+                + Self.claimTemplates(object)
+        }
+        switch object.schema {
+        case CoreV1.Pod.schema:
+            // People write few updates of pods, and components many.
+            guard old == nil else { return [] }
+            let pod = CoreV1.Pod(underlying: object)
+            return PodWarnings.texts(pod.metadata, spec: pod.spec, at: FieldPath())
+        case CoreV1.Service.schema: return ServiceWarnings.texts(CoreV1.Service(underlying: object))
+        case CoreV1.Node.schema:
+            guard !CoreV1.Node(underlying: object).spec.externalID.isEmpty else { return [] }
+            return ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
+        case DiscoveryV1.EndpointSlice.schema:
+            guard old == nil, DiscoveryV1.EndpointSlice(underlying: object).addressType == "FQDN" else { return [] }
+            return ["spec.addressType: FQDN endpoints are deprecated"]
+        case Unstructured.Object.schema: return Self.finalizers(of: object, from: old)
+        case CoreV1.PersistentVolume.schema:
+            return VolumeWarnings.texts(CoreV1.PersistentVolume(underlying: object))
+        case CoreV1.PersistentVolumeClaim.schema:
+            let claim = CoreV1.PersistentVolumeClaim(underlying: object)
+            return VolumeWarnings.classAnnotation(claim.metadata) + VolumeWarnings.texts(claim.spec, "spec")
+        case NetworkingV1.Ingress.schema:
+            let ingress = NetworkingV1.Ingress(underlying: object)
+            let annotation = "kubernetes.io/ingress.class"
+            guard old == nil, ingress.metadata.annotations[annotation] != nil, ingress.spec.ingressClassName == nil
+            else { return [] }
+            return ["annotation \"\(annotation)\" is deprecated, please use 'spec.ingressClassName' instead"]
+        default: return NodeLabelWarnings.texts(of: object)
+        }
+    }
+
+    /// Custom resources may have the finalizers without a domain that other kinds are refused.
+    private static func finalizers(of object: Message, from old: Message?) -> [String] {
+        let added = TextSet(ObjectMetadata.of(object).finalizers).subtracting(
+            old.map(ObjectMetadata.of)?.finalizers ?? []
+        )
+        return added.sorted().filter { !ObjectMetaRules.prefixErrors(ofFinalizer: $0, FieldPath()).isEmpty }.map {
+            "metadata.finalizers: \(GoSyntax.quoted($0)): prefer a domain-qualified finalizer name "
+                + ($0.contains(".") ? "including a path (/) " : "")
+                + "to avoid accidental conflicts with other finalizer writers"
+        }
+    }
+
+    /// The template that a kind makes pods from, and where it stands.
+    private static func template(of object: Message) -> (CoreV1.PodTemplateSpec, FieldPath)? {
+        switch object.schema {
+        case CoreV1.PodTemplate.schema: (CoreV1.PodTemplate(underlying: object).template, "template")
+        case CoreV1.ReplicationController.schema:
+            CoreV1.ReplicationController(underlying: object).spec.template.map { ($0, "spec.template") }
+        case AppsV1.Deployment.schema: (AppsV1.Deployment(underlying: object).spec.template, "spec.template")
+        case AppsV1.ReplicaSet.schema: (AppsV1.ReplicaSet(underlying: object).spec.template, "spec.template")
+        case AppsV1.StatefulSet.schema: (AppsV1.StatefulSet(underlying: object).spec.template, "spec.template")
+        case AppsV1.DaemonSet.schema: (AppsV1.DaemonSet(underlying: object).spec.template, "spec.template")
+        case BatchV1.Job.schema: (BatchV1.Job(underlying: object).spec.template, "spec.template")
+        case BatchV1.CronJob.schema:
+            (BatchV1.CronJob(underlying: object).spec.jobTemplate.spec.template, "spec.jobTemplate.spec.template")
+        default: nil
+        }
+    }
+
+    private static func indexedJob(_ object: Message) -> [String] {
+        let (spec, path): (BatchV1.JobSpec, String)
+        switch object.schema {
+        case BatchV1.Job.schema: (spec, path) = (BatchV1.Job(underlying: object).spec, "spec")
+        case BatchV1.CronJob.schema:
+            (spec, path) = (BatchV1.CronJob(underlying: object).spec.jobTemplate.spec, "spec.jobTemplate.spec")
+        default: return []
+        }
+        guard spec.completionMode == "Indexed", spec.completions ?? 0 > 100_000, spec.parallelism ?? 0 > 10_000 else {
+            return []
+        }
+        return [
+            "\(path): In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than "
+                + "10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail"
+        ]
+    }
+
+    private static func claimTemplates(_ object: Message) -> [String] {
+        guard object.schema == AppsV1.StatefulSet.schema else { return [] }
+        let claims = AppsV1.StatefulSet(underlying: object).spec.volumeClaimTemplates
+        return claims.enumerated().flatMap { index, claim in
+            VolumeWarnings.texts(claim.spec, FieldPath("spec.volumeClaimTemplates").index(index))
+        }
+    }
+}

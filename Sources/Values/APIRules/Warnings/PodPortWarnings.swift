@@ -1,0 +1,43 @@
+internal import KubernetesAPI
+
+/// Warnings about duplicate container ports in a pod, across containers or within one.
+enum PodPortWarnings {
+    private struct Port: Hashable {
+        var number: Int32
+        var transport: String
+    }
+
+    /// - Parameter lists: the ports of each container, with the place of the list.
+    static func texts(_ lists: [(ports: [CoreV1.ContainerPort], path: FieldPath)]) -> [String] {
+        var warnings = PairwiseWarnings()
+        var seen: [Port: [(port: CoreV1.ContainerPort, path: FieldPath)]] = [:]
+        for (ports, path) in lists {
+            for (index, port) in ports.enumerated() {
+                let place = path.index(index)
+                if !port.hostIP.isEmpty, port.hostPort == 0 {
+                    warnings.texts.append("\(place): hostIP set without hostPort: \(Self.goText(port))")
+                }
+                let key = Port(number: port.containerPort, transport: port.protocol)
+                warnings.compare(with: seen[key] ?? []) { other in
+                    Self.relation(port, other.port).map { "\(place): \($0) port definition with \(other.path)" }
+                }
+                seen[key, default: []].append((port, place))
+            }
+        }
+        return warnings.texts
+    }
+
+    /// The conflict between two definitions of a port; nil if there is none.
+    private static func relation(_ port: CoreV1.ContainerPort, _ other: CoreV1.ContainerPort) -> String? {
+        if port.hostIP == other.hostIP, port.hostPort == other.hostPort { return "duplicate" }
+        if port.hostPort == 0 || other.hostPort == 0 { return "overlapping" }
+        // One of them means all addresses of the host.
+        let isAmbiguous = port.hostPort == other.hostPort && port.hostIP.isEmpty != other.hostIP.isEmpty
+        return isAmbiguous ? "dangerously ambiguous" : nil
+    }
+
+    private static func goText(_ port: CoreV1.ContainerPort) -> String {
+        "{Name:\(port.name) HostPort:\(port.hostPort) ContainerPort:\(port.containerPort) Protocol:\(port.protocol) "
+            + "HostIP:\(port.hostIP)}"
+    }
+}

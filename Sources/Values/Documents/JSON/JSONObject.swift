@@ -1,0 +1,100 @@
+/// The members of a JSON object, in order. Two objects are equal when they have equal members in any order.
+@usableFromInline package struct JSONObject: Sendable {
+    @usableFromInline package private(set) var members: [Member] = []
+    /// Places of keys, kept only for objects with more members than a scan is good for.
+    private var places: TextMap<Int>?
+
+    @usableFromInline package struct Member: Hashable, Sendable {
+        package var key: String
+        package var value: JSONValue
+    }
+
+    private static let scanMax = 16
+
+    @usableFromInline package init() {}
+
+    /// The last of several members with one key wins, at the place of the first.
+    @inlinable package init(_ members: some Sequence<(String, JSONValue)>) {
+        self.init()
+        for (key, value) in members { self[key] = value }
+    }
+
+    /// The members of a dictionary, sorted by key.
+    package init(byKey members: [String: JSONValue]) {
+        for (key, value) in members.sorted(by: { $0.key < $1.key }) { self[key] = value }
+    }
+
+    package var keys: [String] { self.members.map(\.key) }
+    @inlinable package var count: Int { self.members.count }
+    @inlinable package var isEmpty: Bool { self.members.isEmpty }
+
+    /// Setting nil removes the member.
+    @usableFromInline package subscript(key: String) -> JSONValue? {
+        get { self.place(of: key).map { self.members[$0].value } }
+        set {
+            let place = self.place(of: key)
+            if let newValue { return self.set(newValue, key, at: place) }
+            guard let place else { return }
+            self.members.remove(at: place)
+            self.places?[key] = nil
+            self.places = self.places?.mapValues { $0 > place ? $0 - 1 : $0 }
+        }
+    }
+
+    /// Sets a member whose place was looked up; nil: it is new.
+    mutating func set(_ value: JSONValue, _ key: String, at place: Int?) {
+        if let place {
+            self.members[place].value = value
+            return
+        }
+        self.members.append(Member(key: key, value: value))
+        if self.places != nil { self.places?[key] = self.members.count - 1 } else { self.index() }
+    }
+
+    /// Removes many members at the cost of one.
+    package mutating func remove(_ keys: TextSet) {
+        guard !keys.isEmpty else { return }
+        self.members.removeAll { keys.contains($0.key) }
+        self.places = nil
+        self.index()
+    }
+
+    /// The members by the bytes of their names.
+    var membersByName: [Member] {
+        let pairs = zip(self.members, self.members.dropFirst())
+        // What comes out of the store mostly is.
+        guard !pairs.allSatisfy({ $0.key < $1.key }) else { return self.members }
+        return self.members.sorted { $0.key < $1.key }
+    }
+
+    /// The index of a member.
+    func place(of key: String) -> Int? {
+        if let places = self.places { return places[key] }
+        return self.members.firstIndex { $0.key == key }
+    }
+
+    private mutating func index() {
+        guard self.members.count > Self.scanMax else { return }
+        self.places = TextMap(self.members.enumerated().map { ($1.key, $0) })
+    }
+}
+
+extension JSONObject: Hashable {
+    @usableFromInline package static func == (left: JSONObject, right: JSONObject) -> Bool {
+        left.count == right.count && left.members.allSatisfy { right[$0.key] == $0.value }
+    }
+
+    @usableFromInline package func hash(into hasher: inout Hasher) {
+        for member in self.members.sorted(by: { $0.key < $1.key }) { hasher.combine(member) }
+    }
+}
+
+extension JSONObject: ExpressibleByDictionaryLiteral {
+    @usableFromInline package init(dictionaryLiteral elements: (String, JSONValue)...) {
+        self.init(elements)
+    }
+}
+
+extension JSONObject: Sequence {
+    @inlinable package func makeIterator() -> IndexingIterator<[Member]> { self.members.makeIterator() }
+}
