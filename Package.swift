@@ -98,7 +98,7 @@ let documented: Set<String> = [
     "Core", "Documents", "APIRules", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
-    "Scheduler", "Store", "Transport",
+    "ControllerRuntime", "Scheduler", "Store", "Transport",
     "Proxy",
 ]
 
@@ -185,6 +185,11 @@ let package = Package(
             "KubernetesClient",
             ["Core", "Documents", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
         ),
+        library(
+            .platform,
+            "ControllerRuntime",
+            ["Core", "Documents", "Wire", "KubernetesAPI", "RPC", "KubernetesClient", logging]
+        ),
         // Layer 5: components
         library(
             .components,
@@ -207,7 +212,7 @@ let package = Package(
             "Controllers",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "RPC",
-                "KubernetesClient", logging,
+                "KubernetesClient", "ControllerRuntime", logging,
             ]
         ),
         library(
@@ -377,7 +382,8 @@ let package = Package(
             "ControllersTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "Store", "RPC",
-                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "TestSupport", nio, crypto, x509, logging,
+                "KubernetesClient", "ControllerRuntime", "APIServer", "Scheduler", "Controllers", "TestSupport", nio,
+                crypto, x509, logging,
             ]
         ),
         tests(

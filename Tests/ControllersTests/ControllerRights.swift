@@ -1,3 +1,4 @@
+import ControllerRuntime
 import KubernetesAPI
 import KubernetesClient
 import Wire

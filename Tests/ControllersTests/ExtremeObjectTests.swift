@@ -1,4 +1,5 @@
 import APIRules
+import ControllerRuntime
 import Core
 import Documents
 import KubernetesAPI

@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Core
 import Documents
 import KubernetesAPI

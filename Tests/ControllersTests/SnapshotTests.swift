@@ -5,6 +5,7 @@ import Logging
 import Testing
 import Wire
 
+@testable import ControllerRuntime
 @testable import Controllers
 
 struct SnapshotTests {

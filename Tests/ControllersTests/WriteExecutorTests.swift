@@ -6,6 +6,7 @@ import NIOCore
 import Testing
 import Wire
 
+@testable import ControllerRuntime
 @testable import Controllers
 
 struct WriteExecutorTests {

@@ -17,7 +17,7 @@ enum ModuleMap {
         ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
         ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
-        ["Store", "KubernetesClient"],
+        ["Store", "KubernetesClient", "ControllerRuntime"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer",
@@ -32,6 +32,7 @@ enum ModuleMap {
         "Store": ["KubernetesAPI", "APIRules"],
         "Runtime": ["KubernetesAPI", "APIRules"],
         "KubernetesClient": ["APIRules"],
+        "ControllerRuntime": ["APIRules"],
         "Proxy": ["APIRules"],
         "DNS": ["APIRules"],
     ]

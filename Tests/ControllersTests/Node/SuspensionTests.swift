@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI

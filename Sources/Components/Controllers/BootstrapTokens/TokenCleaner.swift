@@ -1,3 +1,4 @@
+package import ControllerRuntime
 package import Core
 package import Identity
 package import KubernetesAPI

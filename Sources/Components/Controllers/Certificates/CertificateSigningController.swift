@@ -1,3 +1,4 @@
+package import ControllerRuntime
 package import Core
 package import Identity
 internal import KubernetesAPI

@@ -1,3 +1,4 @@
+package import ControllerRuntime
 package import Core
 internal import Identity
 internal import KubernetesAPI

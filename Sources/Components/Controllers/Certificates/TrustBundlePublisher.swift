@@ -1,4 +1,5 @@
 internal import APIRules
+package import ControllerRuntime
 package import Core
 internal import Identity
 internal import KubernetesAPI

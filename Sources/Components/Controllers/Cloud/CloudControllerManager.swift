@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 package import Core
 internal import KubernetesClient
 internal import Logging

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire

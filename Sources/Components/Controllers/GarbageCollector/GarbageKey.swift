@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 package import KubernetesAPI
 package import KubernetesClient
 
@@ -20,4 +21,8 @@ package struct GarbageKey: Hashable, Comparable, Sendable, CustomStringConvertib
     }
 
     package var description: String { "\(self.resource.groupResource) \(self.object)" }
+}
+
+extension GarbageKey: ResourceKey {
+    package var subject: (resource: GroupVersionResource, key: ObjectKey)? { (self.resource, self.object) }
 }

@@ -1,3 +1,4 @@
+package import ControllerRuntime
 package import KubernetesAPI
 internal import Wire
 

@@ -1,5 +1,6 @@
+package import ControllerRuntime
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Synchronization
 internal import Wire
@@ -152,5 +153,11 @@ extension PodGarbageController {
         case node(String)
         /// All pods that have ended.
         case terminated
+    }
+}
+
+extension PodGarbageController.Key: ResourceKey {
+    package var subject: (resource: GroupVersionResource, key: ObjectKey)? {
+        if case .pod(let key) = self { (CoreV1.Pod.resource, key) } else { nil }
     }
 }

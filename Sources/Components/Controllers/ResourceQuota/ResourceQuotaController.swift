@@ -1,3 +1,4 @@
+package import ControllerRuntime
 package import Core
 package import KubernetesAPI
 package import KubernetesClient

@@ -1,5 +1,6 @@
+package import ControllerRuntime
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
@@ -68,6 +69,15 @@ extension VolumeBinderController {
             case (.claim, .volume): true
             case (.volume, .claim): false
             }
+        }
+    }
+}
+
+extension VolumeBinderController.Key: ResourceKey {
+    package var subject: (resource: GroupVersionResource, key: ObjectKey)? {
+        switch self {
+        case .claim(let key): (CoreV1.PersistentVolumeClaim.resource, key)
+        case .volume(let key): (CoreV1.PersistentVolume.resource, key)
         }
     }
 }

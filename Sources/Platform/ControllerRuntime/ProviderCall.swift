@@ -24,7 +24,8 @@ package struct ProviderCall: Sendable {
     package let request: Message
     let send: @Sendable (GRPCClient, _ timeout: Duration) async throws -> Message
 
-    init<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) {
+    /// Describes a call of a method.
+    package init<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) {
         self.request = request.underlying
         self.send = { try await $0.call(method, request, timeout: $1).underlying }
     }
@@ -32,7 +33,7 @@ package struct ProviderCall: Sendable {
 
 extension Reconciliation {
     /// A decision that waits for the cloud provider's answers, which are in the order of the requests.
-    init<Request, Response>(
+    package init<Request, Response>(
         calling method: RPCMethod<Request, Response>,
         each requests: [Request],
         then decide: @escaping @Sendable ([Result<Response, ProviderCall.Failure>]) -> Reconciliation
@@ -44,7 +45,7 @@ extension Reconciliation {
     }
 
     /// A decision that waits for one answer of the cloud provider.
-    init<Request, Response>(
+    package init<Request, Response>(
         calling method: RPCMethod<Request, Response>,
         _ request: Request,
         then decide: @escaping @Sendable (Result<Response, ProviderCall.Failure>) -> Reconciliation

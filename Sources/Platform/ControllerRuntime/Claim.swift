@@ -1,22 +1,24 @@
 internal import Documents
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Wire
+package import KubernetesAPI
+package import KubernetesClient
+package import Wire
 
 /// Sorts the objects that an owner's selector finds, or that it owns: those to keep, to adopt, to let go.
-struct Claim<Dependent: TypedMessage> {
+package struct Claim<Dependent: TypedMessage> {
     /// Owned, and found by the selector.
-    var owned: [Dependent] = []
+    package var owned: [Dependent] = []
     /// The writes that adopt orphans matching the selector and release objects that no longer match.
-    var writes: [Write] = []
+    package var writes: [Write] = []
 
     private let finalizer: String?
 
+    /// Sorts the objects of one owner.
+    ///
     /// - Parameters:
     ///   - canAdopt: the owner is not being deleted.
     ///   - finalizer: what holds the owner's objects until it has taken note of their end.
     ///   - isEligible: what else than the selector decides whether an object can be the owner's.
-    init(
+    package init(
         by owner: some TypedMessage,
         selector: LabelSelector,
         canAdopt: Bool,
@@ -73,7 +75,7 @@ struct Claim<Dependent: TypedMessage> {
 
 extension ObjectIndex {
     /// Objects without a controller, by namespace.
-    static let orphan = ObjectIndex("orphan") { message in
+    package static let orphan = ObjectIndex("orphan") { message in
         let metadata: MetaV1.ObjectMeta = message[1]
         return metadata.controllerReference == nil ? [metadata.namespace] : []
     }

@@ -1,14 +1,14 @@
 internal import Core
 internal import KubernetesAPI
-internal import KubernetesClient
-internal import Logging
+package import KubernetesClient
+package import Logging
 internal import Synchronization
 internal import Wire
 
 /// Runs one controller: queues its work, carries out its writes, records its events, and tries again what failed.
 ///
 /// State: `Mutex`. Work on one key is never done twice at a time.
-final class ControllerRunner<C: Controller>: Sendable {
+package final class ControllerRunner<C: Controller>: Sendable {
     /// Keys worked on at a time.
     static var workersMax: Int { 8 }
     /// The longest sleep: a clock that was set meanwhile, or stood still while the machine slept, is noticed by then.
@@ -27,7 +27,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     private let queue = Mutex(WorkQueue<C.Key>())
 
     /// Registers with the informers, which must not run yet.
-    init(
+    package init(
         _ controller: C,
         client: KubernetesClient,
         informers: SharedInformers,
@@ -63,7 +63,7 @@ final class ControllerRunner<C: Controller>: Sendable {
     }
 
     /// Works until cancelled.
-    func run() async {
+    package func run() async {
         await self.informers.waitForSync()
         await withTaskGroup(of: Void.self) { group in
             var workers = 0

@@ -27,7 +27,7 @@ package struct Reconciliation: Sendable {
     }
 
     /// Only a retry with backoff.
-    init(failure: String) {
+    package init(failure: String) {
         self.failure = failure
     }
 

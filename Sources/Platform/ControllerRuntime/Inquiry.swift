@@ -1,5 +1,5 @@
 package import Documents
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
@@ -17,7 +17,7 @@ package enum Inquiry: Sendable {
 
 extension Reconciliation {
     /// A decision that waits for the answers to requests.
-    init(asking requests: [APIRequest], then decide: @escaping @Sendable ([Inquiry.Answer]) -> Reconciliation) {
+    package init(asking requests: [APIRequest], then decide: @escaping @Sendable ([Inquiry.Answer]) -> Reconciliation) {
         self.init()
         self.inquiry = .api(requests, decide: decide)
     }
@@ -25,12 +25,14 @@ extension Reconciliation {
 
 extension APIRequest {
     /// A request for the `scale` subresource of an object of any kind.
-    static func scale(_ verb: APIVerb = .get, of key: ObjectKey, in resource: GroupVersionResource) -> APIRequest {
+    package static func scale(_ verb: APIVerb = .get, of key: ObjectKey, in resource: GroupVersionResource)
+        -> APIRequest
+    {
         APIRequest(verb, resource, namespace: key.namespace.nonEmpty, name: key.name, subresource: "scale")
     }
 
     /// A SubjectAccessReview, which asks whether a user may do something.
-    static func review(_ question: AuthorizationV1.SubjectAccessReviewSpec) -> APIRequest {
+    package static func review(_ question: AuthorizationV1.SubjectAccessReviewSpec) -> APIRequest {
         var request = APIRequest(.create, AuthorizationV1.SubjectAccessReview.resource)
         request.setBody(json: AuthorizationV1.SubjectAccessReview { $0.spec = question }.underlying.jsonValue)
         return request
@@ -39,10 +41,10 @@ extension APIRequest {
 
 extension Inquiry.Answer {
     /// The answer to `APIRequest.review`; false if there is none.
-    var isAllowed: Bool { (try? self.get())?["status"]?["allowed"] == true }
+    package var isAllowed: Bool { (try? self.get())?["status"]?["allowed"] == true }
 
     /// The answer to `APIRequest.scale`.
-    var scale: Result<AutoscalingV1.Scale, any Error> {
+    package var scale: Result<AutoscalingV1.Scale, any Error> {
         Result<AutoscalingV1.Scale, any Error> { try AutoscalingV1.Scale(json: self.get().encoded) }
     }
 }

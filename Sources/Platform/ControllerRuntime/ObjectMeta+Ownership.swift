@@ -1,15 +1,15 @@
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
+package import Wire
 
 extension MetaV1.ObjectMeta {
     /// The object is being deleted.
-    var isDeleting: Bool { self.deletionTimestamp != nil }
+    package var isDeleting: Bool { self.deletionTimestamp != nil }
 }
 
 extension MetaV1.OwnerReference {
     /// A reference to the object that manages others.
-    init(controller owner: some TypedMessage) {
+    package init(controller owner: some TypedMessage) {
         let metadata = owner.objectMeta
         let kind = type(of: owner).groupVersionKind
         self.init {
@@ -23,7 +23,7 @@ extension MetaV1.OwnerReference {
     }
 
     /// The owner is of a kind, in whatever version.
-    func isOwner<T: TypedMessage>(ofKind type: T.Type) -> Bool {
+    package func isOwner<T: TypedMessage>(ofKind type: T.Type) -> Bool {
         let kind = T.groupVersionKind
         return self.kind == kind.kind
             && GroupVersionKind(apiVersion: self.apiVersion, kind: self.kind).group == kind.group

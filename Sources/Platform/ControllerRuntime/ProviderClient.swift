@@ -1,14 +1,21 @@
-internal import RPC
+package import RPC
 
 /// Sends calls to the cloud provider, each with a deadline.
-struct ProviderClient: Sendable {
+package struct ProviderClient: Sendable {
     /// Calls of one inquiry that are in flight at a time.
     private static let concurrencyMax = 16
 
     let rpc: GRPCClient
     let timeout: Duration
 
-    func answer(to call: ProviderCall) async -> ProviderCall.Answer {
+    /// Creates a client whose calls each end after `timeout`.
+    package init(rpc: GRPCClient, timeout: Duration) {
+        self.rpc = rpc
+        self.timeout = timeout
+    }
+
+    /// Sends one call. An error is worded as gRPC for Go words it.
+    package func answer(to call: ProviderCall) async -> ProviderCall.Answer {
         do {
             return .success(try await call.send(self.rpc, self.timeout))
         } catch {

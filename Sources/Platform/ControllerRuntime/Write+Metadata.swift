@@ -1,12 +1,12 @@
-internal import Documents
-internal import KubernetesAPI
+package import Documents
+package import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
 extension Write {
     /// Changes fields of the metadata of an object that nobody else has changed since it was read. It is a patch:
     /// the roles of controllers let them replace objects of their own kind, but not, as a rule, others.
-    static func patchMetadata(
+    package static func patchMetadata(
         _ metadata: MetaV1.ObjectMeta,
         in resource: GroupVersionResource,
         _ changes: JSONObject
@@ -18,7 +18,7 @@ extension Write {
     }
 
     /// The same for an object's owners.
-    static func patchOwners(
+    package static func patchOwners(
         _ owners: [MetaV1.OwnerReference],
         of metadata: MetaV1.ObjectMeta,
         in resource: GroupVersionResource
@@ -27,7 +27,7 @@ extension Write {
     }
 
     /// The same for an object's finalizers.
-    static func patchFinalizers(
+    package static func patchFinalizers(
         _ finalizers: [String],
         of metadata: MetaV1.ObjectMeta,
         in resource: GroupVersionResource
