@@ -1,4 +1,7 @@
+import APIRules
+import ControllerRuntime
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import TestSupport

@@ -1,4 +1,6 @@
+import ControllerRuntime
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import RPC

@@ -1,5 +1,8 @@
+import APIRules
+import ControllerRuntime
 import Controllers
 import Core
+import Documents
 import KubernetesAPI
 import KubernetesClient
 import NIOCore

@@ -6,21 +6,35 @@ enum ModuleMap {
         var column: Int
     }
 
+    /// The folder of each layer in `Sources/`.
+    static let folders = ["C", "Values", "Engines", "Drivers", "Platform", "Components", "Assembly", "Programs"]
+
     static let layers: [[String]] = [
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
             "CCrash",
         ],
-        ["Core", "CEL", "Wire", "KubernetesAPI"],
+        ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
         ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
-        ["Store", "KubernetesClient"],
+        ["Store", "KubernetesClient", "ControllerRuntime"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer",
         ],
         ["Bootstrap", "CommandLineTool"],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"],
+    ]
+
+    /// The targets that a target must not depend on, even indirectly, although they lie below it.
+    static let independence: [String: Set<String>] = [
+        "KubernetesAPI": ["CEL"],
+        "Store": ["KubernetesAPI", "APIRules"],
+        "Runtime": ["KubernetesAPI", "APIRules"],
+        "KubernetesClient": ["APIRules"],
+        "ControllerRuntime": ["APIRules"],
+        "Proxy": ["APIRules"],
+        "DNS": ["APIRules"],
     ]
 
     static let places: [String: Place] = {

@@ -1,4 +1,5 @@
 import APIServer
+import Documents
 import KubernetesAPI
 import Store
 import TestSupport
@@ -180,7 +181,7 @@ struct WebhookMatchingTests {
                     made = try await server.send("POST", core + "pods" + Self.dry, pod)
                     return made["spec.containers.1.name"] == "added"
                 }
-                // The limits that the plugins gave to the added container are news to the last one, too.
+                // The limits that the plugins gave to the added container are a change for the last one, too.
                 #expect(hooks.take().map(\.path) == ["/first", "/once", "/inject", "/last", "/first", "/last"])
                 #expect(made["spec.containers.1.resources.limits.cpu"] == "1")
                 #expect(made["spec.containers.1.volumeMounts.0.name"] == made["spec.containers.0.volumeMounts.0.name"])

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Documents
 import Foundation
 import KubernetesAPI
 import Testing

@@ -1,0 +1,161 @@
+internal import Core
+internal import Documents
+internal import Identity
+internal import Kubelet
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Proxy
+internal import Wire
+
+/// A node's own Node object in a cluster of several: the source of its pod CIDR, and the place where it reports which
+/// keys it uses.
+struct NodeRegistration: Sendable {
+    /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
+    static let leavingAnnotation = "martlet.io/leaving"
+    private static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
+
+    let options: ClusterOptions
+    let client: KubernetesClient
+    let logger: Logger
+    let clock: any WallClock = CoalescingClock.system
+    /// The annotations that the Node should have now.
+    let annotations: @Sendable () -> [String: String]
+
+    /// Makes the Node if there is none; waits for the control plane as long as it takes.
+    /// - Returns: the options with the node's pod CIDR and its present address.
+    func register() async throws -> ClusterOptions {
+        var options = self.options
+        var pause = Duration.milliseconds(10)
+        while true {
+            var reason = "no pod CIDR yet: the controllers have no leader, or a range of --pod-cidr is used up"
+            do {
+                let node = try await self.node()
+                try await self.mark(node)
+                options.assignedPodRanges = self.podRanges(of: node)
+                options.nodeAddress = self.detectedAddress ?? options.nodeAddress
+                options.secondNodeAddress = self.secondAddress
+                if !options.assignedPodRanges.isEmpty || !self.needsRange { return options }
+            } catch {
+                reason = "\(error)"
+            }
+            if pause > .seconds(1) { self.logger.warning("waiting to register", metadata: [LogKey.error: "\(reason)"]) }
+            try await self.clock.sleep(for: pause)
+            pause = min(pause * 3 / 2, .seconds(5))
+        }
+    }
+
+    /// Keeps the label and the annotations; throws once the node's address or pod CIDR is no longer as registered.
+    func keep(as registered: ClusterOptions) async throws {
+        let informers = SharedInformers(self.client, logger: self.logger)
+        let key = ObjectKey(name: registered.nodeName)
+        let nodes = try informers.informer(CoreV1.Node.self, named: key)
+        try await informers.run(passingEvery: NodeComponents.followInterval) {
+            if let address = self.detectedAddress, address != registered.nodeAddress {
+                throw BootstrapError(.notReady, "the node's IP has changed to \(address)")
+            }
+            if let address = self.secondAddress, address != registered.secondNodeAddress {
+                throw BootstrapError(.notReady, "the node's second IP has changed to \(address)")
+            }
+            guard let node = nodes.get(key) else { return }
+            let ranges = self.podRanges(of: node)
+            if self.needsRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
+                throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(FamilyList.text(ranges))")
+            }
+            await Cluster.attempt(self.logger) { try await self.mark(node) }
+        }
+    }
+
+    /// Brings the Node's labels and taints into line with a change of the settings.
+    /// - Parameter isFirst: true to warn of taints that a worker may not change itself, which is done once per start.
+    func applyMarks(isFirst: Bool) async throws {
+        for attempt in 1... {
+            let node: CoreV1.Node = try await self.client.get(name: self.options.nodeName)
+            let labelled = self.options.marks.labelling(node)
+            var wanted = self.options.marks.tainting(labelled)
+            if self.options.isWorker, wanted.spec.taints != node.spec.taints {
+                wanted = labelled
+                let remedy = "an administrator must change them with `kubectl taint node \(node.metadata.name)`"
+                if isFirst { self.logger.warning("the Node does not have the configured taints: \(remedy)") }
+            }
+            do {
+                if wanted != node { try await self.client.update(wanted) }
+                return
+            } catch let error as StatusError where error.status.code == 409 && attempt < 5 {}
+        }
+    }
+
+    /// False where nothing of Martlet's uses the pod CIDR: a CNI provider may manage addresses by itself.
+    private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
+
+    /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
+    private var detectedAddress: String? {
+        guard self.options.isWorker, !self.options.isNodeAddressFixed else { return nil }
+        return self.options.endpoint.flatMap(self.options.address(towards:))
+    }
+
+    private var secondAddress: IPAddress? {
+        self.options.isSecondNodeAddressFixed ? self.options.secondNodeAddress : self.options.detectedSecondAddress
+    }
+
+    /// The node's pod CIDRs in the order of the cluster's families; none unless it has one of each.
+    private func podRanges(of node: CoreV1.Node) -> [CIDR] {
+        let assigned = node.spec.podCIDRs.compactMap(CIDR.init(network:))
+        let ranges = self.options.families.compactMap { family in assigned.first { $0.family == family } }
+        return ranges.count == self.options.families.count ? ranges : []
+    }
+
+    private func node() async throws -> CoreV1.Node {
+        do {
+            return try await self.client.get(name: self.options.nodeName)
+        } catch let error as StatusError where error.isNotFound {
+            var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
+            node = self.options.marks.tainting(self.options.marks.labelling(node))
+            if self.options.hasCloudProvider {
+                // The kubelet finds the Node made, and may not taint it then.
+                let addresses = [self.detectedAddress ?? self.options.nodeAddress, self.secondAddress?.description]
+                node.awaitCloudProvider(providedIPs: FamilyList.text(addresses.compactMap(\.self)))
+            }
+            return try await self.client.create(node)
+        }
+    }
+
+    private func mark(_ node: CoreV1.Node) async throws {
+        let isMarked = !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
+        let labels =
+            isMarked && node.metadata.labels[Self.controlPlaneLabel] == nil ? [Self.controlPlaneLabel: ""] : [:]
+        var annotations = self.annotations()
+        annotations[PolicyObjects.upgradedAnnotation] = "true"
+        if self.options.networkBackend == .wireguard {
+            let key = try WireGuardKey(path: ClusterLayout(self.options).wireGuardKey)
+            annotations[PodRouter.publicKeyAnnotation] = key.publicKey
+        }
+        annotations = annotations.filter { node.metadata.annotations[$0.key] != $0.value }
+        guard !labels.isEmpty || !annotations.isEmpty else { return }
+        try await self.client.mark(node: node.metadata.name, labels: labels, annotations: annotations)
+    }
+}
+
+extension KubernetesClient {
+    /// Adds labels and annotations to a Node.
+    func mark(node name: String, labels: [String: String] = [:], annotations: [String: String]) async throws {
+        let patch: JSONValue = ["metadata": ["labels": JSONValue(labels), "annotations": JSONValue(annotations)]]
+        try await self.patch(CoreV1.Node.self, name: name, patchType: .merge, bytes: patch.encoded)
+    }
+}
+
+extension CoreV1.Node {
+    /// True if the node has asked for its deletion, and may have it.
+    var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil && self.mayLeave }
+
+    /// False with taints of an administrator's, which a node could shed by being deleted and registering again.
+    var mayLeave: Bool {
+        self.spec.taints.allSatisfy { taint in
+            ["node.kubernetes.io/", "node.cloudprovider.kubernetes.io/"].contains { taint.key.hasPrefix($0) }
+        }
+    }
+}
+
+extension JSONValue {
+    init(_ texts: [String: String]) { self = .object(JSONObject(byKey: texts.mapValues(JSONValue.string))) }
+}

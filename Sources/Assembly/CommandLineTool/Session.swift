@@ -1,0 +1,110 @@
+internal import ArgumentParser
+internal import Documents
+internal import FoundationEssentials
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import NIOCore
+internal import Wire
+
+/// The flags that every command takes.
+struct GlobalOptions: ParsableArguments {
+    @Option(name: .long, help: "Path to the kubeconfig file.")
+    var kubeconfig: String?
+
+    @Option(name: .long, help: "The kubeconfig context to use.")
+    var context: String?
+
+    @Option(name: [.short, .long], help: "The namespace of this request.")
+    var namespace: String?
+}
+
+/// A command's connection: the server, and the namespace that it works in.
+struct Session: Sendable {
+    var client: KubernetesClient
+    /// The client configuration: the server's address and the user's credentials.
+    var configuration: ClientConfiguration
+    var namespace: String
+    var terminal: any OutputStreams
+}
+
+extension Session {
+    /// Connects as the kubeconfig says: `--kubeconfig`, then KUBECONFIG, then ~/.kube/config, then Martlet's own.
+    init(_ options: GlobalOptions, terminal: any OutputStreams = StandardTerminal()) throws {
+        let paths = try Self.kubeconfigPaths(options)
+        let absolute = paths.map { URL(filePath: $0).path }
+        let kubeconfig = try paths.count == 1 ? Kubeconfig(path: paths[0]) : Kubeconfig(paths: absolute)
+        let context = options.context ?? kubeconfig.currentContext
+        guard kubeconfig.contexts[context] != nil else {
+            throw CommandError(
+                "context was not found for specified context: \(context)",
+                prefix: "Error in configuration: "
+            )
+        }
+        let directory = URL(filePath: paths[0]).deletingLastPathComponent().path
+        let connection = try kubeconfig.connection(context: context, directory: directory)
+        let configuration = try ClientConfiguration(connection, userAgent: "mctl")
+        var logger = Logger(label: "mctl")
+        logger.logLevel = .error
+        self.configuration = configuration
+        self.client = KubernetesClient(
+            transport: WarningTransport(try HTTPAPITransport(configuration, logger: logger), terminal: terminal)
+        )
+        self.namespace = options.namespace ?? connection.namespace
+        self.terminal = terminal
+    }
+
+    static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
+
+    /// The files to read as one.
+    private static func kubeconfigPaths(_ options: GlobalOptions) throws -> [String] {
+        if let path = options.kubeconfig { return [path] }
+        let environment = ProcessInfo.processInfo.environment
+        var known: Set<Substring> = []
+        let paths = (environment["KUBECONFIG"] ?? "").split(separator: ":").filter { known.insert($0).inserted }
+        if !paths.isEmpty { return paths.map(String.init) }
+        let home = (environment["HOME"] ?? "") + "/.kube/config"
+        for path in [home, Self.defaultKubeconfigPath] where FileManager.default.isReadableFile(atPath: path) {
+            return [path]
+        }
+        throw CommandError("no kubeconfig: give --kubeconfig, or set KUBECONFIG, or write \(home)")
+    }
+}
+
+extension Session {
+    /// Sends an object or a patch in JSON and answers what the server makes of it.
+    func send(_ value: JSONValue, _ request: APIRequest) async throws -> JSONValue {
+        var request = request
+        request.body = ByteBuffer(bytes: value.encoded)
+        return try await self.client.json(request)
+    }
+
+    /// The server's response; nil if the object is not found.
+    func find(_ request: APIRequest) async throws -> JSONValue? {
+        do {
+            return try await self.client.json(request)
+        } catch let error as StatusError where error.isNotFound {
+            return nil
+        }
+    }
+
+    /// Reads an object of the session's namespace. Where that does not exist, that is what the error says.
+    func get(_ resource: ServedResource, _ name: String) async throws -> Message {
+        let namespace = resource.isNamespaced ? self.namespace : nil
+        do {
+            return try await self.client.get(resource.groupVersionResource, namespace: namespace, name: name)
+        } catch let error as StatusError where error.isNotFound {
+            if let namespace, namespace != "default" {
+                do {
+                    _ = try await self.client.get(CoreV1.Namespace.self, name: namespace)
+                } catch let lack as StatusError where lack.isNotFound {
+                    throw lack
+                } catch {
+                    // Whether there is a namespace is not known: the object is what was asked for.
+                }
+            }
+            throw error
+        }
+    }
+}

@@ -1,0 +1,79 @@
+internal import Documents
+internal import KubernetesAPI
+
+/// An `AdmissionConfiguration` file (`apiserver.config.k8s.io/v1`). Of this server's plugins, `PodSecurity` and
+/// `EventRateLimit` are configurable.
+package struct AdmissionConfiguration: Hashable, Sendable {
+    private static let versions: Set = ["apiserver.config.k8s.io/v1", "apiserver.k8s.io/v1alpha1"]
+    private static let podSecurityVersions = Set(
+        ["v1", "v1beta1", "v1alpha1"].map { "pod-security.admission.config.k8s.io/\($0)" }
+    )
+    private static let eventVersions: Set = ["eventratelimit.admission.k8s.io/v1alpha1"]
+
+    /// The default Pod Security policy, for namespaces that set none.
+    private(set) var podSecurityDefaults = PodSecurityPolicy()
+    private(set) var podSecurityExemptions = PodSecurityExemptions()
+    /// The limits of `EventRateLimit`.
+    private(set) var eventLimits: [EventLimit] = []
+
+    /// Nothing is told to anybody.
+    package init() {}
+
+    /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
+    /// - Parameter readFile: the text of a plugin's own file, by its path as the configuration names it.
+    package init(yaml: String, readFile: (String) throws -> String) throws {
+        let file = try ConfigurationFile(yaml, kind: "AdmissionConfiguration", versions: Self.versions)
+        for plugin in file.root.list("plugins") {
+            switch try plugin.text("name") {
+            case "PodSecurity":
+                let kind = "PodSecurityConfiguration"
+                guard
+                    let root = try Self.root(
+                        of: plugin,
+                        kind: kind,
+                        versions: Self.podSecurityVersions,
+                        readFile: readFile
+                    )
+                else { continue }
+                try self.readPodSecurity(root)
+            case "EventRateLimit":
+                guard
+                    let root = try Self.root(
+                        of: plugin,
+                        kind: "Configuration",
+                        versions: Self.eventVersions,
+                        readFile: readFile
+                    )
+                else {
+                    continue
+                }
+                self.eventLimits = try root.list("limits").map(EventLimit.init)
+            case let name:
+                throw plugin.child("name").error("admission plugin \(GoSyntax.quoted(name)) takes no configuration")
+            }
+        }
+    }
+
+    /// A plugin's own configuration, which stands in its entry or in a file that this names; nil where there is none.
+    private static func root(
+        of plugin: ConfigurationField,
+        kind: String,
+        versions: Set<String>,
+        readFile: (String) throws -> String
+    ) throws -> ConfigurationField? {
+        if plugin.child("configuration").isSet {
+            return try ConfigurationFile(plugin.child("configuration").value, kind: kind, versions: versions).root
+        }
+        guard let path = plugin.optional("path") else { return nil }
+        return try ConfigurationFile(try readFile(path), kind: kind, versions: versions).root
+    }
+
+    private mutating func readPodSecurity(_ root: ConfigurationField) throws {
+        self.podSecurityDefaults = try PodSecurityPolicy(root.child("defaults"))
+        let exemptions = root.child("exemptions")
+        func names(_ field: String) -> TextSet { TextSet(exemptions.list(field).compactMap(\.value.string)) }
+        self.podSecurityExemptions.usernames = names("usernames")
+        self.podSecurityExemptions.runtimeClasses = names("runtimeClasses")
+        self.podSecurityExemptions.namespaces = names("namespaces")
+    }
+}

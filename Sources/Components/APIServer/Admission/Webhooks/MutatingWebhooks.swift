@@ -1,0 +1,69 @@
+internal import APIRules
+internal import Documents
+internal import KubernetesAPI
+internal import Wire
+
+/// Lets webhooks change a write, one after the other.
+struct MutatingWebhooks: AdmissionStep {
+    let configurations: ObjectMirror<AdmissionRegistrationV1.MutatingWebhookConfiguration>
+    let matcher: WebhookMatcher
+    let dispatcher: WebhookDispatcher
+
+    var seesParts: Bool { true }
+
+    func admit(_ attributes: inout AdmissionAttributes) async throws {
+        let hooks = WebhookHook.all(self.configurations.all)
+        guard !hooks.isEmpty else { return }
+        attributes.reinvocation.webhooksBegin(with: attributes.object)
+        for hook in hooks where attributes.reinvocation.admits(hook) {
+            let before = attributes.object
+            guard try await self.ask(hook, &attributes) else { continue }
+            attributes.reinvocation.wasAsked(hook, hasChanged: attributes.object != before)
+        }
+        attributes.reinvocation.webhooksEnd(with: attributes.object)
+    }
+
+    /// Returns true if the webhook was called.
+    private func ask(_ hook: WebhookHook, _ attributes: inout AdmissionAttributes) async throws -> Bool {
+        guard let definition = try await self.matcher.match(hook, attributes) else { return false }
+        guard let response = try await self.dispatcher.ask(hook, attributes, as: definition) else { return true }
+        guard !response.patch.isEmpty else { return true }
+        do {
+            let patch = try JSONParser.parse(response.patch)
+            guard patch != [] else { return true }
+            guard attributes.operation != .delete else {
+                throw StatusError.internalError(
+                    "admission webhook \(GoSyntax.quoted(hook.name)) attempted to modify the object, which is not "
+                        + "supported for this operation"
+                )
+            }
+            try Self.apply(patch, to: &attributes, as: definition)
+        } catch let error as StatusError where error.reason == .internalError {
+            throw error
+        } catch {
+            // That is no failure of the call, which a hook may ask to be overlooked.
+            throw StatusError.internalError((error as? StatusError)?.status.message ?? "\(error)")
+        }
+        return true
+    }
+
+    private static func apply(
+        _ patch: JSONValue,
+        to attributes: inout AdmissionAttributes,
+        as definition: ResourceDefinition
+    ) throws {
+        let asked = attributes.shown(attributes.object, as: definition)
+        let original = try JSONParser.parse(MessageJSONEncoder.encode(asked))
+        let patched = try Patch.json(patch, to: original)
+        // What a hook adds to a custom resource is subject to its schema, too.
+        if let custom = attributes.call.definition.custom, asked.unstructured != nil {
+            var unknown: [String] = []
+            attributes.object = try custom.read(patched, unknownFields: &unknown)
+            return
+        }
+        var decoder = MessageJSONDecoder()
+        var changed = try decoder.decode(patched, as: asked.schema)
+        ObjectRules.setDefaults(&changed)
+        attributes.object = VersionConversion.convert(changed, to: attributes.object.schema)
+    }
+}

@@ -1,0 +1,146 @@
+internal import Documents
+internal import KubernetesAPI
+internal import Transport
+internal import Wire
+
+/// Asks a webhook about a write (AdmissionReview v1).
+struct WebhookDispatcher: Sendable {
+    private struct Failure: Error {
+        var text: String
+    }
+
+    let stored: StoredObjects
+    let servers: RemoteServers
+    let makeUID: @Sendable () -> String
+
+    /// The answer of a hook that allows the write; nil when it could not be asked and that does not matter.
+    /// - Parameter definition: the version of the object that the hook wants.
+    /// - Throws: the refusal.
+    func ask(
+        _ hook: WebhookHook,
+        _ attributes: AdmissionAttributes,
+        as definition: ResourceDefinition
+    ) async throws -> AdmissionV1.AdmissionResponse? {
+        if attributes.isDryRun, hook.hasSideEffects { throw WebhookError.noDryRun(hook) }
+        let response: AdmissionV1.AdmissionResponse
+        do {
+            response = try await self.call(hook, attributes: attributes, definition: definition)
+        } catch {
+            try Task.checkCancellation()
+            guard !hook.ignoresFailures else { return nil }
+            throw WebhookError.failed(hook, (error as? Failure)?.text ?? "\(error)")
+        }
+        for (key, value) in response.auditAnnotations { attributes.notes.annotate("\(hook.name)/\(key)", value) }
+        for warning in response.warnings { attributes.notes.warn(warning) }
+        guard response.allowed else { throw WebhookError.denied(hook, response.status) }
+        return response
+    }
+
+    private func call(
+        _ hook: WebhookHook,
+        attributes: AdmissionAttributes,
+        definition: ResourceDefinition
+    ) async throws -> AdmissionV1.AdmissionResponse {
+        let request = self.request(attributes, definition)
+        let review = AdmissionV1.AdmissionReview { $0.request = request }
+        let answer: RemoteServers.Answer
+        do {
+            answer = try await WebhookServices(stored: self.stored).post(
+                MessageJSONEncoder.encode(review.underlying),
+                to: .init(hook.client),
+                timeoutSeconds: Int(hook.timeoutSeconds),
+                through: self.servers
+            )
+        } catch {
+            throw Failure(text: "failed to call webhook: \(error)")
+        }
+        guard (200..<300).contains(answer.status) else {
+            let text = String(decoding: answer.bytes.prefix(1024), as: UTF8.self)
+            throw Failure(
+                text: "failed to call webhook: an error on the server (\(GoSyntax.quoted(text))) has prevented "
+                    + "the request from succeeding"
+            )
+        }
+        return try Self.response(answer.bytes, uid: request.uid)
+    }
+
+    private static func response(_ bytes: [UInt8], uid: String) throws -> AdmissionV1.AdmissionResponse {
+        let message: Message
+        let value: JSONValue
+        do {
+            value = try JSONParser.parse(bytes)
+            var decoder = MessageJSONDecoder()
+            message = try decoder.decode(value, as: AdmissionV1.AdmissionReview.schema)
+        } catch {
+            throw Failure(text: "received invalid webhook response: \(error)")
+        }
+        let kind = GroupVersionKind(
+            apiVersion: value["apiVersion"]?.string ?? "",
+            kind: value["kind"]?.string ?? ""
+        )
+        guard kind == AdmissionV1.AdmissionReview.groupVersionKind else {
+            throw Failure(
+                text: "received invalid webhook response: expected webhook response of "
+                    + "\(AdmissionV1.AdmissionReview.groupVersionKind), got \(kind)"
+            )
+        }
+        guard let response = AdmissionV1.AdmissionReview(underlying: message).response else {
+            throw Failure(text: "received invalid webhook response: webhook response was absent")
+        }
+        guard response.uid == uid else {
+            throw Failure(
+                text: "received invalid webhook response: expected response.uid=\"\(uid)\", got "
+                    + "\"\(response.uid)\""
+            )
+        }
+        if !response.patch.isEmpty, response.patchType != "JSONPatch" {
+            throw Failure(
+                text: "received invalid webhook response: webhook returned invalid response.patchType of "
+                    + "\"\(response.patchType ?? "")\""
+            )
+        }
+        return response
+    }
+
+    private func request(
+        _ attributes: AdmissionAttributes,
+        _ definition: ResourceDefinition
+    ) -> AdmissionV1.AdmissionRequest {
+        func raw(_ object: Message) -> [UInt8] {
+            MessageJSONEncoder.encode(attributes.shown(object, as: definition))
+        }
+        var request = AdmissionRequestMaker.request(attributes, as: definition)
+        request.uid = self.makeUID()
+        if attributes.operation != .delete { request.object.raw = raw(attributes.object) }
+        if let old = attributes.old { request.oldObject.raw = raw(old) }
+        return request
+    }
+}
+
+extension WebhookDispatcher {
+    /// The errors for a write that a webhook denies or whose webhook call fails, in Kubernetes' wording.
+    enum WebhookError {
+        static func denied(_ hook: WebhookHook, _ status: MetaV1.Status?) -> StatusError {
+            var status = status ?? MetaV1.Status()
+            if !(400...999).contains(status.code) { status.code = status.reason == "Forbidden" ? 403 : 400 }
+            status.status = "Failure"
+            let denied = "admission webhook \"\(hook.name)\" denied the request"
+            if !status.message.isEmpty {
+                status.message = "\(denied): \(status.message)"
+            } else if !status.reason.isEmpty {
+                status.message = "\(denied): \(status.reason)"
+            } else {
+                status.message = "\(denied) without explanation"
+            }
+            return StatusError(status)
+        }
+
+        static func failed(_ hook: WebhookHook, _ cause: String) -> StatusError {
+            .internalError("failed calling webhook \"\(hook.name)\": \(cause)")
+        }
+
+        static func noDryRun(_ hook: WebhookHook) -> StatusError {
+            .badRequest("admission webhook \"\(hook.name)\" does not support dry run")
+        }
+    }
+}

@@ -1,0 +1,123 @@
+internal import APIRules
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// Decides what a deletion makes of an object: gone at once, marked, or left as it is.
+enum DeletionPlan {
+    static let orphanFinalizer = "orphan"
+    static let foregroundFinalizer = "foregroundDeletion"
+
+    /// True if deletion is already pending and the request does not shorten the grace period, making it a no-op.
+    static func isPending(_ object: Message, request: DeletionRequest, strategy: ResourceStrategy) -> Bool {
+        let meta = object.objectMeta
+        guard strategy.isDeletedGracefully, meta.deletionTimestamp != nil,
+            let pending = meta.deletionGracePeriodSeconds, pending > 0
+        else { return false }
+        return request.gracePeriodSeconds.map { Self.atLeastShortest($0) >= pending } ?? true
+    }
+
+    /// The change that a deletion makes to an object that is not `isPending`.
+    static func change(
+        _ object: Message,
+        request: DeletionRequest,
+        strategy: ResourceStrategy,
+        now: Instant
+    ) -> ResourceStorage.Change {
+        if let namespace = object.as(CoreV1.Namespace.self) {
+            return Self.change(
+                namespace,
+                finalizers: Self.finalizers(of: namespace.metadata, request: request, strategy: strategy),
+                now: now
+            )
+        }
+        var object = object
+        if var definition = object.as(APIExtensionsV1.CustomResourceDefinition.self) {
+            DefinitionStatus.markForDeletion(&definition, now: now)
+            object = definition.underlying
+        }
+        var meta = object.objectMeta
+        meta.finalizers = Self.finalizers(of: meta, request: request, strategy: strategy)
+        Self.mark(&meta, grace: Self.gracePeriod(of: object, request: request, strategy: strategy) ?? 0, now: now)
+        var marked = object
+        marked.objectMeta = meta
+        // Watchers of a kind that is given time are first told that it is over.
+        let isTold = !strategy.isDeletedGracefully || Self.isOver(object, strategy)
+        return isTold && meta.deletionGracePeriodSeconds == 0 && meta.finalizers.isEmpty ? .delete : .write(marked)
+    }
+
+    /// True if the object's grace period is over and it has no finalizers.
+    static func isOver(_ object: Message, _ strategy: ResourceStrategy) -> Bool {
+        let meta = object.objectMeta
+        return strategy.isDeletedGracefully && meta.deletionTimestamp != nil
+            && (meta.deletionGracePeriodSeconds ?? 0) == 0 && meta.finalizers.isEmpty
+    }
+
+    private static func mark(_ meta: inout MetaV1.ObjectMeta, grace: Int64, now: Instant) {
+        if let end = meta.deletionTimestamp?.instant {
+            // A shorter period counts from where the longer one does.
+            let pending = meta.deletionGracePeriodSeconds ?? 0
+            let sooner = pending > 0 ? end - .seconds(pending) + .seconds(grace) : min(end, now)
+            meta.deletionTimestamp = MetaV1.Time(sooner)
+            meta.deletionGracePeriodSeconds = pending > 0 ? grace : 0
+        } else {
+            meta.deletionTimestamp = MetaV1.Time(now + .seconds(grace))
+            meta.deletionGracePeriodSeconds = grace
+            // A deletion is a change of what is wanted; kinds without generations stay without.
+            if meta.generation > 0 { meta.generation = meta.generation.plus(1) }
+        }
+    }
+
+    /// The time that an object is given: only pods are, and only those that a kubelet may be running. Nil of kinds that
+    /// go at once.
+    static func gracePeriod(of object: Message, request: DeletionRequest, strategy: ResourceStrategy) -> Int64? {
+        guard strategy.isDeletedGracefully, let pod = object.as(CoreV1.Pod.self) else { return nil }
+        if pod.metadata.deletionTimestamp != nil, let wanted = request.gracePeriodSeconds {
+            return Self.atLeastShortest(wanted)
+        }
+        let isIdle = pod.spec.nodeName.isEmpty || ["Failed", "Succeeded"].contains(pod.status.phase)
+        return isIdle
+            ? 0 : Self.atLeastShortest(request.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0)
+    }
+
+    /// A negative period means the shortest that is not none.
+    private static func atLeastShortest(_ seconds: Int64) -> Int64 { seconds < 0 ? 1 : seconds }
+
+    /// The finalizers by which the garbage collector deals with the object's dependents.
+    private static func finalizers(
+        of meta: MetaV1.ObjectMeta,
+        request: DeletionRequest,
+        strategy: ResourceStrategy
+    ) -> [String] {
+        guard let standard = strategy.defaultPropagation else { return meta.finalizers }
+        let held =
+            meta.finalizers.contains(Self.orphanFinalizer)
+            ? PropagationPolicy.orphan
+            : meta.finalizers.contains(Self.foregroundFinalizer) ? .foreground : nil
+        let asked = request.orphansDependents.map { $0 ? PropagationPolicy.orphan : .background }
+        let policy = asked ?? request.propagation ?? held ?? standard
+        var finalizers = meta.finalizers.filter { $0 != Self.orphanFinalizer && $0 != Self.foregroundFinalizer }
+        switch policy {
+        case .orphan: finalizers.append(Self.orphanFinalizer)
+        case .foreground: finalizers.append(Self.foregroundFinalizer)
+        case .background: break
+        }
+        return finalizers
+    }
+
+    /// A namespace goes when its content is gone, which the namespace controller tells by its finalizer.
+    private static func change(_ namespace: CoreV1.Namespace, finalizers: [String], now: Instant)
+        -> ResourceStorage.Change
+    {
+        var namespace = namespace
+        if namespace.metadata.deletionTimestamp != nil {
+            let isHeld = !namespace.spec.finalizers.isEmpty || !namespace.metadata.finalizers.isEmpty
+            return isHeld ? .none : .delete
+        }
+        namespace.metadata.finalizers = finalizers
+        if namespace.spec.finalizers.isEmpty, namespace.metadata.finalizers.isEmpty { return .delete }
+        namespace.metadata.deletionTimestamp = MetaV1.Time(now)
+        namespace.status.phase = "Terminating"
+        return .write(namespace.underlying)
+    }
+}

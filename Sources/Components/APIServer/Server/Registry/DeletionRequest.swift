@@ -1,0 +1,84 @@
+internal import Documents
+internal import KubernetesAPI
+internal import Wire
+
+/// The delete options, from the body and query of a DELETE.
+struct DeletionRequest: Sendable {
+    /// All that the client said, for those who are asked about the deletion.
+    private(set) var options = MetaV1.DeleteOptions()
+    var gracePeriodSeconds: Int64?
+    var propagation: PropagationPolicy?
+    /// The deprecated way to ask for orphans.
+    var orphansDependents: Bool?
+    var preconditionUID: String?
+    var preconditionResourceVersion: String?
+    var isDryRun = false
+
+    init() {}
+
+    init(_ request: ServerRequest) async throws {
+        let bytes = try await request.body()
+        var options = MetaV1.DeleteOptions()
+        if !bytes.isEmpty {
+            let encoding = try RequestBody.encoding(request)
+            options = MetaV1.DeleteOptions(underlying: try Self.decode(bytes, encoding: encoding, query: request.query))
+        } else {
+            try Self.read(request.query, into: &options)
+        }
+        self.options = options
+        self.gracePeriodSeconds = options.gracePeriodSeconds
+        self.orphansDependents = options.orphanDependents
+        self.preconditionUID = options.preconditions?.uid
+        self.preconditionResourceVersion = options.preconditions?.resourceVersion
+        let dryRun = options.dryRun + request.query.dryRun
+        self.isDryRun = WriteQuery.isDryRun(dryRun)
+        self.propagation = options.propagationPolicy.flatMap(PropagationPolicy.init(rawValue:))
+        let errors = self.propagationErrors(options.propagationPolicy) + WriteQuery.dryRunErrors(dryRun)
+        guard errors.isEmpty else { throw WriteQuery.invalid("DeleteOptions", errors) }
+    }
+
+    /// Clients send the options as `meta.k8s.io/v1`, as `v1`, or in the version of the resource.
+    private static func decode(
+        _ bytes: [UInt8],
+        encoding: Representation.Encoding,
+        query: QueryParameters
+    ) throws -> Message {
+        let schema = MetaV1.DeleteOptions.schema
+        guard encoding == .protobuf else {
+            guard var value = (try? JSONParser.parse(bytes))?.object else {
+                return try RequestBody.decode(bytes, encoding: encoding, as: schema, query: query).object
+            }
+            value["apiVersion"] = nil
+            try RequestBody.checkCost(of: .object(value))
+            return try JSONBody.decode(.object(value), as: schema, query: query).object
+        }
+        guard let envelope = StoredEnvelope(bytes) else { return try ProtobufBody.decode(bytes, as: schema) }
+        return try ProtobufBody.message(bytes[envelope.raw], as: schema)
+    }
+
+    private static func read(_ query: QueryParameters, into options: inout MetaV1.DeleteOptions) throws {
+        options.gracePeriodSeconds = try query.integer("gracePeriodSeconds")
+        if query["uid"] != nil || query["resourceVersion"] != nil {
+            options.preconditions = MetaV1.Preconditions {
+                $0.uid = query["uid"]
+                $0.resourceVersion = query["resourceVersion"]
+            }
+        }
+        options.propagationPolicy = query["propagationPolicy"]
+        options.orphanDependents = query.optionalFlag("orphanDependents") ?? options.orphanDependents
+    }
+
+    private func propagationErrors(_ text: String?) -> [FieldError] {
+        guard let text else { return [] }
+        var errors: [FieldError] = []
+        if self.orphansDependents != nil {
+            errors.append(
+                .invalid("propagationPolicy", text, "orphanDependents and deletionPropagation cannot be both set")
+            )
+        }
+        if self.propagation == nil {
+            errors.append(.notSupported("propagationPolicy", text, ["Foreground", "Background", "Orphan", "nil"]))
+        }
+        return errors
+    }
+}

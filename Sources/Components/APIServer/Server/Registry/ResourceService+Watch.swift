@@ -1,0 +1,73 @@
+internal import APIRules
+internal import Core
+internal import KubernetesAPI
+internal import NIOCore
+internal import Store
+internal import Transport
+internal import Wire
+
+extension ResourceService {
+    /// GET of a collection with `watch`.
+    func watch(_ call: ResourceCall, _ encoder: ObjectEncoder) async throws -> ServerResponse {
+        let options = try self.watchOptions(call)
+        guard encoder.representation.encoding != .yaml else {
+            throw StatusError.notAcceptable(accepted: Negotiation.watchTypes)
+        }
+        // The initial events must not be older than the resource version.
+        if options.sendsInitialEvents == true { try await self.requireRevision(options.resourceVersion) }
+        // A frame is a line, whoever looks at it.
+        var encoder = encoder
+        encoder.representation.isPretty = false
+        let (selector, keys) = (try ObjectSelector(call), call.codec.keys)
+        let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
+        let session = WatchSession(
+            watchCache: self.watchCaches.watchCache(for: self.objects(of: call)),
+            objects: self.objects(of: call),
+            encoder: encoder,
+            selector: selector,
+            options: options,
+            clock: self.clock,
+            namespacePrefix: isInNamespace ? keys.range(namespace: selector.namespace).start : nil
+        )
+        // The definition may have changed before the cache could be told.
+        if call.definition.custom != nil { self.endWatchesOfOldDefinitions() }
+        let start: WatchSession.Start
+        do {
+            start = try await session.begin()
+        } catch is WatchCache.Ended {
+            let call = try self.resolve(call.request)
+            return try await self.watch(call, self.encoder(call, encoder.representation))
+        }
+        let isBinary = encoder.representation.encoding == .protobuf
+        var response = ServerResponse(
+            body: .stream(isBinary ? .binaryEvents : .textEvents) { stream in
+                var session = session
+                stream.cancel(after: options.timeout)
+                try await session.run(from: start, stream)
+            }
+        )
+        response.headers.append("content-type", encoder.representation.contentType(isStream: true))
+        return response
+    }
+
+    /// Watches of custom resources end with the definition that they began under.
+    func endWatchesOfOldDefinitions() {
+        self.watchCaches.keep(custom: Set(self.resources.resources.compactMap(\.custom)))
+    }
+
+    private func watchOptions(_ call: ResourceCall) throws -> WatchQuery {
+        let query = call.query
+        _ = try query.integer("limit")
+        var seconds = try query.integer("timeoutSeconds") ?? 0
+        // Watches without an end of their own are ended at different times, so that not all come back at once.
+        if seconds <= 0 { seconds = self.randomWatchSeconds() }
+        try ListQuery.checkWatch(query)
+        if let text = query["resourceVersion"] { _ = try ListQuery.revision(text) }
+        return WatchQuery(
+            resourceVersion: query["resourceVersion"],
+            allowsBookmarks: query.flag("allowWatchBookmarks"),
+            sendsInitialEvents: query.optionalFlag("sendInitialEvents"),
+            timeout: .wished(seconds: seconds)
+        )
+    }
+}

@@ -1,0 +1,123 @@
+internal import APIRules
+internal import KubernetesAPI
+internal import Transport
+
+/// Chooses the form of an answer by the request's `Accept` header.
+enum Negotiation {
+    /// The alternative representations that an endpoint supports besides the object itself.
+    struct Forms: OptionSet {
+        let rawValue: Int
+        static let table = Forms(rawValue: 1)
+        static let partialMetadata = Forms(rawValue: 2)
+    }
+
+    /// The media types of watches.
+    static let watchTypes = [Representation.Encoding.json, .protobuf].map { "\($0.rawValue);stream=watch" }
+
+    /// The first of what the client accepts that can be given; nil when there is none.
+    /// - Parameter hasMessage: whether the object itself can be given as protobuf.
+    static func choose(_ request: ServerRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
+        let headers = request.headers.all("accept")
+        let isPretty = Self.isPretty(request)
+        guard headers.contains(where: { !$0.isEmpty }) else { return Representation(isPretty: isPretty) }
+        for range in MediaRange.list(headers) {
+            for encoding in Representation.Encoding.allCases where range.matches(encoding.rawValue) {
+                guard let form = Self.form(range, forms: forms, request.query) else { continue }
+                // A table has no protobuf form.
+                if case .table = form, encoding == .protobuf { continue }
+                if form == .object, encoding == .protobuf, !hasMessage { continue }
+                return Representation(encoding: encoding, form: form, isPretty: isPretty && encoding == .json)
+            }
+        }
+        return nil
+    }
+
+    /// The form of an answer about a resource's objects, which can also be had as a table or without all but metadata.
+    /// - Parameter hasMessage: whether the object itself can be given as protobuf.
+    /// - Throws: where there is none that the client accepts, or none of what it asks for.
+    static func choose(for call: ResourceCall, hasMessage: Bool) throws -> Representation {
+        let forms: Forms = [.table, .partialMetadata]
+        guard let representation = Self.choose(call.request, forms: forms, hasMessage: hasMessage) else {
+            throw Self.refusal(call)
+        }
+        try Self.check(representation.form, of: call.request, for: call.definition)
+        return representation
+    }
+
+    /// Holds the form that was chosen against what is asked for.
+    /// - Throws: as Kubernetes answers: 400 where a table shall hold what none does, 406 where the metadata of one
+    ///   object is wanted of a list, or a list of one object.
+    static func check(_ form: Representation.Form, of request: ServerRequest, for definition: ResourceDefinition) throws
+    {
+        let isList = request.info.verb == "list"
+        switch form {
+        case .object: break
+        case .table:
+            guard let text = request.query["includeObject"], !text.isEmpty, Table.Include(rawValue: text) == nil else {
+                return
+            }
+            let rule = "must be 'Metadata', 'Object', 'None', or empty"
+            let error = FieldError.invalid(FieldPath("includeObject"), text, rule)
+            throw StatusError.badRequest("Unable to convert to Table as requested: \(error)")
+        case .partialMetadata where isList:
+            throw StatusError.notAcceptable(form: "PartialObjectMetadata", of: "a list", definition.goType + "List")
+        case .partialMetadataList where !isList:
+            throw StatusError.notAcceptable(form: "PartialObjectMetadataList", of: "not a list", definition.goType)
+        case .partialMetadata, .partialMetadataList: break
+        }
+    }
+
+    /// The error for a request whose `Accept` header cannot be satisfied.
+    static func refusal(_ call: ResourceCall) -> StatusError {
+        guard call.definition.custom == nil else {
+            return .notAcceptable(accepted: RequestBody.accepted(of: call.definition))
+        }
+        return Self.refusal(call.request)
+    }
+
+    /// The refusal by a path of Kubernetes' own kinds, which goes by media types first and then by parameters.
+    static func refusal(_ request: ServerRequest) -> StatusError {
+        let names = MediaRange.list(request.headers.all("accept")).map(\.name)
+        guard !names.contains(where: { RequestBody.accepted.contains($0) || $0 == "*/*" }) else {
+            return .notAcceptable(accepted: RequestBody.accepted)
+        }
+        let isCollection = request.info.verb == "list" || request.info.verb == "watch"
+        return .notAcceptable(available: RequestBody.accepted + (isCollection ? Self.watchTypes : []))
+    }
+
+    private static func form(_ range: MediaRange, forms: Forms, _ query: QueryParameters) -> Representation.Form? {
+        let version = range.parameters["v"] ?? ""
+        let isMeta = range.parameters["g"] == "meta.k8s.io" && (version == "v1" || version == "v1beta1")
+        switch range.parameters["as"] {
+        case nil: return .object
+        case "Table" where isMeta && forms.contains(.table):
+            return .table(query["includeObject"].flatMap(Table.Include.init(rawValue:)) ?? .metadata)
+        case "PartialObjectMetadata" where isMeta && forms.contains(.partialMetadata):
+            return .partialMetadata
+        case "PartialObjectMetadataList" where isMeta && forms.contains(.partialMetadata):
+            return .partialMetadataList
+        default: return nil
+        }
+    }
+
+    /// Asked for, or the client is one that people look at.
+    private static func isPretty(_ request: ServerRequest) -> Bool {
+        if let asked = request.query["pretty"] { return GoSyntax.bool(asked) ?? false }
+        let agent = request.headers.first("user-agent") ?? ""
+        return agent.hasPrefix("curl") || agent.hasPrefix("Wget") || agent.hasPrefix("Mozilla/5.0")
+    }
+}
+
+extension ResourceDefinition {
+    /// The objects' Go type name, as Kubernetes shows it in messages.
+    fileprivate var goType: String {
+        guard self.custom == nil else { return "*unstructured.Unstructured" }
+        let package =
+            switch self.group {
+            case "", "events.k8s.io": "core"
+            case "internal.apiserver.k8s.io": "apiserverinternal"
+            default: String(self.group.prefix { $0 != "." })
+            }
+        return "*\(package).\(self.kind)"
+    }
+}

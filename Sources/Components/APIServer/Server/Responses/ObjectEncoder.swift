@@ -1,0 +1,99 @@
+internal import APIRules
+internal import Core
+internal import KubernetesAPI
+internal import NIOCore
+internal import Store
+internal import Wire
+
+/// Writes objects of one resource as a client asked for them.
+struct ObjectEncoder: Sendable {
+    let call: ResourceCall
+    var representation: Representation
+    /// Ages in tables are told by it.
+    let clock: any WallClock
+
+    /// Stored bytes can go out as they are.
+    var passesThrough: Bool { self.representation.encoding == .protobuf && self.wantsStoredVersion }
+
+    /// The object itself is wanted, in the version that is stored.
+    var wantsStoredVersion: Bool {
+        self.representation.form == .object && !self.representation.isPodAddress
+            && self.call.codec.definition.schema == self.call.definition.schema
+    }
+
+    /// A stored object, enveloped where the encoding is protobuf.
+    /// - Parameter revision: the resource version it shall bear, where that is not the stored value's own.
+    func encode(_ stored: StoredValue, revision: Int64? = nil) throws -> [UInt8] {
+        if self.passesThrough, let envelope = StoredEnvelope(stored.value) {
+            return StoredEnvelope.wrap(
+                stored.value[envelope.raw],
+                appending: StoredEnvelope.resourceVersionSuffix(revision ?? stored.modRevision),
+                apiVersion: envelope.apiVersion,
+                kind: envelope.kind
+            )
+        }
+        if let text = self.text(of: stored, revision: revision, withTypeMeta: true) {
+            return MessageBytes.finish(text, self.representation)
+        }
+        return try self.encode(try self.call.codec.decode(stored, revision: revision))
+    }
+
+    /// A stored object's JSON straight from its bytes; nil where another form is wanted, or a decoder has to see it.
+    func text(of stored: StoredValue, revision: Int64? = nil, withTypeMeta: Bool) -> [UInt8]? {
+        guard self.representation.encoding != .protobuf, self.wantsStoredVersion else { return nil }
+        let version = revision ?? stored.modRevision
+        guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else {
+            let apiVersion = self.call.definition.apiVersion
+            return self.call.definition.custom?
+                .text(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version)
+        }
+        let suffix = StoredEnvelope.resourceVersionSuffix(version)
+        return ProtobufJSONEncoder.encode(
+            self.call.definition.schema,
+            stored.value[raw],
+            appending: suffix,
+            withTypeMeta: withTypeMeta
+        )
+    }
+
+    /// An object in the stored version.
+    func encode(_ object: Message) throws -> [UInt8] {
+        let served = VersionConversion.convert(object, to: self.call.definition.schema)
+        return self.call.definition.encode(served, self.representation, now: self.clock.now())
+    }
+
+    /// Any kind's message.
+    func bytes(_ message: Message) -> [UInt8] {
+        MessageBytes.encode(message, self.representation)
+    }
+
+    /// An object's metadata alone.
+    static func partial(_ object: Message) -> Message {
+        MetaV1.PartialObjectMetadata { $0.metadata = object.objectMeta }.underlying
+    }
+}
+
+extension ResourceDefinition {
+    /// The kind's table.
+    /// - Parameter now: what ages are told by.
+    func table(_ include: Table.Include, now: Instant) -> Table {
+        Table(of: self.schema, custom: self.custom, include: include, now: now)
+    }
+
+    /// One object as a client asked for it.
+    /// - Parameters:
+    ///   - object: in the version to answer in.
+    ///   - now: what ages in tables are told by.
+    func encode(_ object: Message, _ representation: Representation, now: Instant) -> [UInt8] {
+        switch representation.form {
+        case .object: return MessageBytes.encode(representation.visiblePart(of: object), representation)
+        case .partialMetadata, .partialMetadataList:
+            return MessageBytes.encode(ObjectEncoder.partial(object), representation)
+        case .table(let include):
+            let metadata = MetaV1.ListMeta { $0.resourceVersion = object.objectMeta.resourceVersion }
+            let text = self.table(include, now: now)
+                .json([object], metadata: metadata, hasColumns: representation.hasColumns)
+            return MessageBytes.finish(text, representation)
+        }
+    }
+}

@@ -1,0 +1,204 @@
+internal import APIRules
+internal import Core
+internal import KubernetesAPI
+internal import NIOCore
+internal import Store
+internal import Wire
+
+/// One client's watch: the present state, if it is asked for, then every change, until the client or its time is gone.
+struct WatchSession: Sendable {
+    /// The initial state of a watch session once the request is accepted.
+    struct Start: Sendable {
+        /// Reads the objects that are told as added before anything else.
+        var initial: ObjectReader?
+        /// Those of them that are read already.
+        var values: [StoredValue] = []
+        /// Changes after this revision follow.
+        var cursor: Int64
+        /// The end of the initial objects is marked.
+        var marksInitialEnd: Bool
+    }
+
+    private static let bookmarkInterval = Duration.seconds(55)
+
+    let watchCache: WatchCache
+    let objects: ResourceStorage
+    private(set) var encoder: ObjectEncoder
+    let selector: ObjectSelector
+    let options: WatchQuery
+    let clock: any WallClock
+    /// The start of the keys in the watched namespace, made once and not for each event; nil for all namespaces.
+    let namespacePrefix: [UInt8]?
+
+    private var call: ResourceCall { self.encoder.call }
+    private var encoding: Representation.Encoding { self.encoder.representation.encoding }
+
+    /// Reads what the session starts from; throws what is then answered instead of a stream.
+    func begin() async throws -> Start {
+        // The cache must follow the store before the state is read, or changes could fall between the two.
+        let known = try await self.watchCache.currentRevision()
+        let version = self.options.resourceVersion.flatMap { Int64($0) } ?? 0
+        let wantsState = self.options.sendsInitialEvents ?? (version == 0)
+        guard wantsState else {
+            return Start(cursor: version == 0 ? known : version, marksInitialEnd: false)
+        }
+        var reader = ObjectReader(call: self.call, selector: self.selector, objects: self.objects)
+        let values = try await reader.next()
+        return Start(
+            initial: reader,
+            values: values,
+            cursor: reader.revision,
+            marksInitialEnd: self.options.sendsInitialEvents == true && self.options.allowsBookmarks
+        )
+    }
+
+    /// Writes the stream; returns when the client's time is over, throws when the client is gone.
+    mutating func run(from start: Start, _ stream: any ResponseStream) async throws {
+        do {
+            try await self.tell(start, stream)
+            if start.marksInitialEnd { try await self.bookmark(start.cursor, stream, endsInitial: true) }
+            try await self.follow(from: start.cursor, stream)
+        } catch is WatchCache.Ended {
+            // What was told until now is the whole answer.
+        } catch is WatchCache.Expired {
+            try await self.expire(start.cursor, stream)
+        } catch let error as StoreError where error.code == .compacted {
+            try await self.expire(start.cursor, stream)
+        } catch let error as StatusError where error.reason == .expired {
+            try await self.expire(start.cursor, stream)
+        }
+    }
+
+    /// Tells what there is already.
+    private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
+        var (reader, values, slice) = (start.initial, start.values, TimeSlice())
+        while !values.isEmpty {
+            for value in values {
+                try await self.write(.added, object: try self.encoder.encode(value), to: stream)
+                try await slice.yieldIfUsedUp()
+            }
+            values = try await reader?.next() ?? []
+        }
+    }
+
+    private mutating func follow(from start: Int64, _ stream: any ResponseStream) async throws {
+        var cursor = try await self.catchUp(from: start, stream)
+        var bookmarked = self.clock.steady()
+        let interest = WatchInterest(self.selector, of: self.call)
+        while true {
+            let batch = try await self.watchCache.next(after: cursor, interest, isForClient: true)
+            for event in batch.events { try await self.tell(event, stream) }
+            cursor = batch.revision
+            let now = self.clock.steady()
+            guard self.options.allowsBookmarks, now - bookmarked > Self.bookmarkInterval else { continue }
+            bookmarked = now
+            try await self.bookmark(cursor, stream, endsInitial: false)
+        }
+    }
+
+    /// A session that starts before the cache's window reads the store itself until it meets the window.
+    private mutating func catchUp(from start: Int64, _ stream: any ResponseStream) async throws -> Int64 {
+        let target = try await self.watchCache.currentRevision()
+        do {
+            try self.watchCache.peek(after: start)
+            return start
+        } catch is WatchCache.Expired {
+            let range = self.selector.range(in: self.call.codec.keys)
+            let watch = try await self.objects.store.watch(start: range.start, end: range.end, from: start + 1)
+            defer { watch.cancel() }
+            watch.requestProgress()
+            for try await batch in watch {
+                for change in batch.events {
+                    try await self.tell(WatchCacheEvent(change, codec: self.call.codec), stream)
+                }
+                if batch.revision >= target { return batch.revision }
+            }
+            throw CancellationError()
+        }
+    }
+
+    /// Tells an event as this watcher sees it: an object that begins to be selected is added, one that ends is deleted.
+    private mutating func tell(_ event: WatchCacheEvent, _ stream: any ResponseStream) async throws {
+        guard let (type, isPrevious) = try self.transition(event) else { return }
+        let key = WatchCacheEvent.EncodingKey(
+            type: type,
+            representation: self.encoder.representation,
+            apiVersion: self.call.definition.apiVersion,
+            custom: self.call.definition.custom
+        )
+        let frame = try event.encoding(key) {
+            let value = isPrevious ? event.previousValue : event.currentValue
+            guard let value else { return ByteBuffer() }
+            let object = try self.encoder.encode(value, revision: event.revision)
+            return WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
+        }
+        try await self.write(frame, stream)
+    }
+
+    private func transition(_ event: WatchCacheEvent) throws -> (type: WatchEventType, isPrevious: Bool)? {
+        if let prefix = self.namespacePrefix, !event.key.starts(with: prefix) { return nil }
+        if self.selector.isEverything {
+            guard event.currentValue != nil else { return event.previousValue == nil ? nil : (.deleted, true) }
+            return (event.change.isCreation ? .added : .modified, false)
+        }
+        let isSelected = try event.current().map { self.selects($0) } ?? false
+        let wasSelected = try event.previous().map { self.selects($0) } ?? (!event.change.isCreation && isSelected)
+        switch (wasSelected, isSelected) {
+        case (false, true): return (.added, false)
+        case (true, true): return (.modified, false)
+        case (true, false): return (.deleted, true)
+        case (false, false): return nil
+        }
+    }
+
+    private func selects(_ object: Message) -> Bool {
+        self.selector.matches(self.call.served(object))
+    }
+
+    private mutating func bookmark(_ revision: Int64, _ stream: any ResponseStream, endsInitial: Bool) async throws {
+        var object = self.call.codec.definition.emptyObject
+        object.objectMeta.resourceVersion = String(revision)
+        if endsInitial {
+            object.objectMeta.annotations = [
+                "k8s.io/initial-events-end": "true",
+                "kubernetes.io/initial-events-list-blueprint": Base64.encode(self.blueprint()),
+            ]
+        }
+        try await self.write(.bookmark, object: try self.encoder.encode(object), to: stream)
+    }
+
+    /// An empty list of what is watched, which clients fill with the initial events.
+    private func blueprint() -> [UInt8] {
+        let definition = self.call.definition
+        let isPartial = self.encoder.representation.form == .partialMetadata
+        let partial = Message(MetaV1.PartialObjectMetadataList.schema)
+        let list = isPartial ? partial : definition.emptyList ?? partial
+        let bytes = MessageBytes.encode(list, Representation(encoding: self.encoding))
+        guard self.encoding == .json, definition.custom == nil || isPartial else { return bytes }
+        // A list that was never filled is none in Go.
+        return Array(String(decoding: bytes, as: UTF8.self).replacing(#""items":[]"#, with: #""items":null"#).utf8)
+    }
+
+    private mutating func expire(_ revision: Int64, _ stream: any ResponseStream) async throws {
+        let current = try await self.objects.store.currentRevision()
+        let error = StatusError.expired("too old resource version: \(revision) (\(current))")
+        let plain = Representation(encoding: self.encoding)
+        try await self.write(.error, object: MessageBytes.encode(error.status.underlying, plain), to: stream)
+    }
+
+    private mutating func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
+        let frame = WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
+        try await self.write(frame, stream)
+    }
+
+    private mutating func write(_ frame: ByteBuffer, _ stream: any ResponseStream) async throws {
+        try await stream.write(frame)
+        // Of the tables in a watch only the first says what its columns are.
+        if case .table = self.encoder.representation.form { self.encoder.representation.hasColumns = false }
+    }
+
+    /// The line end of a JSON object does not belong inside of a frame.
+    private func trimmed(_ bytes: [UInt8]) -> [UInt8] {
+        bytes.last == UInt8(ascii: "\n") && self.encoding != .protobuf ? Array(bytes.dropLast()) : bytes
+    }
+}

@@ -1,0 +1,101 @@
+internal import Store
+
+/// A store whose values lie encrypted in the one below, by the rules of a configuration: whoever reads through it sees
+/// plain values, and what the one below keeps, logs and replicates is sealed.
+struct EncryptedStore: StoreLayer {
+    let base: any KeyValueStore
+    let encryption: EncryptionAtRest
+
+    private var rules: EncryptionRules { self.encryption.rules }
+
+    func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {
+        var outcome = try await self.base.get(key, revision: revision)
+        if let value = outcome.value { outcome.value = try await self.rules.open(value) }
+        return outcome
+    }
+
+    func list(start: [UInt8], end: [UInt8], limit: Int, revision: Int64) async throws -> ListPage {
+        var page = try await self.base.list(start: start, end: end, limit: limit, revision: revision)
+        let rules = self.rules
+        guard rules.touches(start: start, end: end) else { return page }
+        page.values = try await rules.open(page.values)
+        return page
+    }
+
+    func show(
+        start: [UInt8],
+        end: [UInt8],
+        revision: Int64,
+        _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
+    ) async throws -> Int64? {
+        guard !self.rules.touches(start: start, end: end) else { return nil }
+        return try await self.base.show(start: start, end: end, revision: revision, body)
+    }
+
+    func put(
+        _ key: [UInt8],
+        _ value: [UInt8],
+        expectedModRevision: Int64?,
+        lease: Int64
+    ) async throws -> PutOutcome {
+        let rules = self.rules
+        let sealed = try rules.transformer(for: key)?.seal(value, key: key) ?? value
+        let outcome = try await self.base.put(key, sealed, expectedModRevision: expectedModRevision, lease: lease)
+        guard case .conflict(let current?, let revision) = outcome else { return outcome }
+        return .conflict(current: try await rules.open(current), revision: revision)
+    }
+
+    func delete(_ key: [UInt8], expectedModRevision: Int64?) async throws -> DeleteOutcome {
+        switch try await self.base.delete(key, expectedModRevision: expectedModRevision) {
+        case .deleted(let previous, let revision):
+            // What cannot be opened can still be deleted.
+            .deleted(previous: (try? await self.rules.open(previous)) ?? previous, revision: revision)
+        case .conflict(let current, let revision):
+            .conflict(current: try await self.rules.open(current), revision: revision)
+        case .absent(let revision):
+            .absent(revision: revision)
+        }
+    }
+
+    func watch(start: [UInt8], end: [UInt8], from revision: Int64) async throws -> StoreWatch {
+        let watch = try await self.base.watch(start: start, end: end, from: revision)
+        guard self.rules.touches(start: start, end: end) else { return watch }
+        return StoreWatch(source: EncryptedWatch(watch, encryption: self.encryption))
+    }
+}
+
+extension EncryptedStore {
+    /// A watch of an `EncryptedStore`: the events of the one below, opened by the rules of the moment.
+    private final class EncryptedWatch: StoreWatchSource {
+        private let watch: StoreWatch
+        private let encryption: EncryptionAtRest
+
+        init(_ watch: StoreWatch, encryption: EncryptionAtRest) {
+            self.watch = watch
+            self.encryption = encryption
+        }
+
+        func next() async throws -> StoreWatchBatch? {
+            var iterator = self.watch.makeAsyncIterator()
+            guard var batch = try await iterator.next() else { return nil }
+            let rules = self.encryption.rules
+            for index in batch.events.indices {
+                if batch.events[index].kind == .put {
+                    batch.events[index].value = try await rules.open(batch.events[index].value)
+                }
+                guard let previous = batch.events[index].previous else { continue }
+                do {
+                    batch.events[index].previous = try await rules.open(previous)
+                } catch let error as StoreError where error.isOfLostKey {
+                    // Nobody could see it before, so nobody is told that it goes.
+                    batch.events[index].previous = nil
+                }
+            }
+            return batch
+        }
+
+        func requestProgress() { self.watch.requestProgress() }
+
+        func cancel() { self.watch.cancel() }
+    }
+}

@@ -1,0 +1,78 @@
+internal import Documents
+internal import FoundationEssentials
+internal import Identity
+package import Store
+
+/// Makes the configuration that a new cluster gets, and new keys in one that exists.
+package enum EncryptionFile {
+    /// Secrets under AES-GCM with one key; what was stored plain before remains readable.
+    /// - Parameter secret: 32 random bytes.
+    package static func initial(secret: [UInt8]) -> String {
+        let key = Self.key(secret)
+        let configuration: JSONValue = [
+            "apiVersion": "apiserver.config.k8s.io/v1",
+            "kind": "EncryptionConfiguration",
+            "resources": [
+                ["resources": ["secrets"], "providers": [["aesgcm": ["keys": [key]]], ["identity": [:]]]]
+            ],
+        ]
+        return YAMLWriter.text(configuration)
+    }
+
+    /// The configuration with a new first key in each first provider that has keys; the older keys still read.
+    /// - Parameters:
+    ///   - isPrimary: false puts the key last, where it only decrypts.
+    ///   - makeSecret: 32 random bytes at each call.
+    /// - Returns: the file and the names of the keys; throws `EncryptionError` when there is nothing to rotate.
+    package static func rotated(
+        _ yaml: String,
+        isPrimary: Bool = true,
+        makeSecret: () -> [UInt8]
+    ) throws -> (yaml: String, keyNames: [String]) {
+        _ = try EncryptionConfiguration(yaml: yaml)
+        var file = try YAMLReader.value(Array(yaml.utf8))
+        var names: [String] = []
+        let rules = (file["resources"]?.array ?? []).map { (rule: JSONValue) -> JSONValue in
+            guard let providers = rule["providers"]?.array, let first = providers.first?.object?.members.first,
+                let keys = first.value["keys"]?.array
+            else { return rule }
+            let key = Self.key(makeSecret())
+            names.append(key["name"]?.string ?? "")
+            let settings: JSONValue = ["keys": .array(isPrimary ? [key] + keys : keys + [key])]
+            let provider = JSONValue.object(JSONObject([(first.key, settings)]))
+            return Self.replace("providers", of: rule, by: .array([provider] + providers.dropFirst()))
+        }
+        guard !names.isEmpty else { throw EncryptionError("no provider of the configuration has keys") }
+        file = Self.replace("resources", of: file, by: .array(rules))
+        return (YAMLWriter.text(file), names)
+    }
+
+    /// A key whose name tells it from every other, in whatever file: values lie in the store with it.
+    private static func key(_ secret: [UInt8]) -> JSONValue {
+        let text = Data(secret).base64EncodedString()
+        return ["name": .string("key-" + HashName.sha256(text).prefix(8)), "secret": .string(text)]
+    }
+
+    /// The first value that lies sealed in a store: its key there, and what it is sealed with, as in
+    /// `aesgcm:v1:key-1f2e3d4c`. Nil where all is plain.
+    package static func firstSealed(in store: any KeyValueStore) async throws -> (key: String, by: String)? {
+        let mark = Array(ValueCipher.mark.utf8)
+        var start = ResourceKeys.all.start
+        while true {
+            let page = try await store.list(start: start, end: ResourceKeys.all.end, limit: 500, revision: 0)
+            if let found = page.values.first(where: { $0.value.starts(with: mark) }) {
+                let parts = found.value.dropFirst(mark.count).prefix(200).split(separator: UInt8(ascii: ":")).prefix(3)
+                let words = parts.map { String(decoding: $0, as: UTF8.self) }
+                return (String(decoding: found.key, as: UTF8.self), words.joined(separator: ":"))
+            }
+            guard page.more, let last = page.values.last else { return nil }
+            start = last.key + [0]
+        }
+    }
+
+    private static func replace(_ key: String, of value: JSONValue, by member: JSONValue) -> JSONValue {
+        guard var object = value.object else { return value }
+        object[key] = member
+        return .object(object)
+    }
+}

@@ -1,0 +1,238 @@
+package import ControllerRuntime
+package import Core
+package import Identity
+package import KubernetesAPI
+package import KubernetesClient
+package import Logging
+
+/// All controllers in one process, on one set of informers: what kube-controller-manager is.
+package struct ControllerManager: Sendable {
+    /// The controller manager's configuration.
+    package struct Configuration: Sendable {
+        /// Reaches the API server.
+        package var client: KubernetesClient
+        /// Connections that show nothing of themselves, over which each controller goes as a service account of its own
+        /// (`--use-service-account-credentials`); nil: all go by `client`.
+        package var accountConnections: HTTPAPITransport?
+        /// The certificate authority that pods are to verify the API server by, as PEM text.
+        package var rootCAPEM: String
+        /// The networks of all pods' addresses, one per IP family; none where nodes get theirs from somebody else.
+        package var clusterCIDRs = [CIDR("10.244.0.0/16")].compactMap(\.self)
+        /// The node heartbeat grace periods and eviction rates.
+        package var nodeLifecycle = NodeLifecycleOptions()
+        /// Pods that have ended and may stay; 0: all.
+        package var terminatedPodThreshold = 12_500
+        /// The authority that signs certificates on request; nil: none is signed.
+        package var signingAuthority: CertificateAuthority?
+        /// The feature gates; they must serve no resource that the API server's do not.
+        package var features = FeatureGates()
+        /// Controllers that run beside those that Kubernetes starts by default.
+        package var additionalControllers: [any Controller] = []
+        /// The identity of this process in the leader election, or nil to run without an election.
+        package var leaderElectionIdentity: String?
+        /// The wall clock.
+        package var clock: any WallClock
+        /// Decides what is left to chance.
+        package var seed: UInt64
+        /// The logger for failures.
+        package var logger: Logger
+
+        /// The defaults for a cluster that `client` reaches.
+        package init(
+            client: KubernetesClient,
+            rootCAPEM: String,
+            clock: any WallClock = SystemWallClock(),
+            seed: UInt64,
+            logger: Logger
+        ) {
+            self.client = client
+            self.rootCAPEM = rootCAPEM
+            self.clock = clock
+            self.seed = seed
+            self.logger = logger
+        }
+    }
+
+    private let configuration: Configuration
+    private var provider: ProviderClient?
+
+    /// Makes the controllers; nothing runs yet.
+    package init(_ configuration: Configuration) {
+        self.configuration = configuration
+    }
+
+    /// A manager for controllers that call a cloud provider.
+    init(_ configuration: Configuration, provider: ProviderClient) {
+        self.configuration = configuration
+        self.provider = provider
+    }
+
+    /// Runs until cancelled.
+    /// - Throws: `LeadershipLost` when another process has to take over.
+    package func run() async throws {
+        try await self.lead("kube-controller-manager") { try self.controllers() }
+    }
+
+    /// Runs controllers while this process holds the lease of a name.
+    func lead(_ lease: String, controllers: @escaping @Sendable () throws -> [any Controller]) async throws {
+        guard let identity = self.configuration.leaderElectionIdentity else { return try await self.run(controllers()) }
+        let elector = LeaderElector(
+            client: self.configuration.client,
+            name: lease,
+            identity: identity,
+            clock: self.configuration.clock,
+            logger: self.configuration.logger
+        )
+        try await elector.run { try await self.run(controllers()) }
+    }
+
+    private func run(_ controllers: [any Controller]) async throws {
+        let informers = SharedInformers(
+            client: self.configuration.client,
+            clock: self.configuration.clock,
+            seed: self.configuration.seed,
+            logger: self.configuration.logger
+        )
+        let runs = controllers.map { self.prepare($0, informers) }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for (name, run) in runs { group.addPart(name) { await run() } }
+            group.addPart("informers") { try await informers.run() }
+            try await group.next()
+        }
+    }
+
+    private func controllers() throws -> [any Controller] {
+        let monitor = NodeMonitor(self.configuration.nodeLifecycle)
+        let resources = ResourceRegistry.builtIn(with: self.configuration.features)
+        var controllers: [any Controller] = [
+            DeploymentController(), ReplicaSetController(), ReplicationManager(), EndpointsController(),
+            EndpointSliceController(), EndpointSliceMirroringController(), NamespaceController(resources: resources),
+            ServiceAccountController(),
+            RootCAController(rootCAPEM: self.configuration.rootCAPEM), GarbageCollector(resources: resources),
+            NodeLifecycleController(monitor: monitor), TaintEvictionController(monitor: monitor),
+            PodGarbageController(terminatedPodThreshold: self.configuration.terminatedPodThreshold),
+            JobController(), JobOrphanController(), FinishedJobController(), DaemonSetController(),
+            StatefulSetController(), CronJobController(), VolumeBinderController(),
+            ResourceQuotaController(resources: resources, clock: self.configuration.clock), ClaimProtectionController(),
+            VolumeProtectionController(), VolumeAttachmentController(), EphemeralVolumeController(),
+            ClusterRoleAggregationController(), AccountTokenController(),
+            CertificateApprovalController(), CertificateCleaner(),
+            AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
+            HorizontalPodAutoscalerController(), NodeTTLController(), LegacyTokenCleaner(),
+        ]
+        if self.configuration.features.has(.dynamicResourceAllocation) {
+            controllers += [ResourceClaimController(), ResourceClaimCleaner()]
+        }
+        if self.configuration.features.has(.volumeAttributesClass) {
+            controllers.append(AttributesClassProtectionController())
+        }
+        if self.configuration.features.has(.clusterTrustBundle), !self.configuration.rootCAPEM.isEmpty {
+            controllers.append(TrustBundlePublisher(rootCAPEM: self.configuration.rootCAPEM))
+        }
+        if let authority = self.configuration.signingAuthority {
+            controllers.append(CertificateSigningController(authority: authority))
+        }
+        let pools = try self.configuration.clusterCIDRs.map { range in
+            guard let pool = CIDRPool(range: range, partBits: range.nodeMaskSize) else {
+                throw ClientError(.invalidConfiguration, "cluster CIDR \"\(range)\" cannot be split into pod CIDRs")
+            }
+            return pool
+        }
+        if !pools.isEmpty { controllers.append(NodeIPAMController(pools: pools)) }
+        return controllers + self.configuration.additionalControllers
+    }
+
+    /// By which a controller writes. All read through the informers, as the controller manager.
+    private func client(of controller: String) -> KubernetesClient {
+        guard let connections = self.configuration.accountConnections,
+            let account = ControllerAccount.key(of: controller)
+        else { return self.configuration.client }
+        return KubernetesClient(
+            transport: ServiceAccountTransport(
+                account,
+                issuer: self.configuration.client,
+                connections: connections,
+                clock: self.configuration.clock
+            )
+        )
+    }
+
+    /// Registers a controller with the informers; what is returned runs it.
+    private func prepare(
+        _ controller: some Controller,
+        _ informers: SharedInformers
+    ) -> (name: String, run: @Sendable () async -> Void) {
+        let client = self.client(of: type(of: controller).name)
+        let recorder = EventRecorder(
+            client: client,
+            component: type(of: controller).eventSource,
+            clock: self.configuration.clock,
+            logger: self.configuration.logger
+        )
+        var logger = self.configuration.logger
+        logger[metadataKey: LogKey.component] = "\(type(of: controller).name)"
+        let runner = ControllerRunner(
+            controller,
+            client: client,
+            informers: informers,
+            recorder: recorder,
+            provider: self.provider,
+            clock: self.configuration.clock,
+            logger: logger
+        )
+        let run: @Sendable () async -> Void = {
+            await withTaskGroup(of: Void.self) { group in
+                group.addTask { await runner.run() }
+                group.addTask { await recorder.run() }
+                // Neither ends by itself; if one does, it is the controller's end.
+                await group.next()
+                group.cancelAll()
+            }
+        }
+        return (type(of: controller).name, run)
+    }
+}
+
+/// The service accounts of controllers. Each has the role `system:controller:NAME` and no other right.
+enum ControllerAccount {
+    /// The accounts that are not called as their controllers are; nil: the controller manager's own identity.
+    private static let names: [String: String?] = [
+        BalancerAddressController.name: "service-controller",
+        CertificateApprovalController.name: "certificate-controller",
+        CertificateCleaner.name: "certificate-controller",
+        CertificateSigningController.name: "certificate-controller",
+        CloudNodeController.name: "node-controller",
+        CloudNodeLifecycleController.name: "node-controller",
+        DaemonSetController.name: "daemon-set-controller",
+        EndpointSliceController.name: "endpointslice-controller",
+        EndpointSliceMirroringController.name: "endpointslicemirroring-controller",
+        EphemeralVolumeController.name: "ephemeral-volume-controller",
+        GarbageCollector.name: "generic-garbage-collector",
+        JobOrphanController.name: "job-controller",
+        NodeIPAMController.name: "node-controller",
+        NodeRouteController.name: "route-controller",
+        PodGarbageController.name: "pod-garbage-collector",
+        ResourceClaimCleaner.name: "resource-claim-controller",
+        ResourceClaimController.name: "resource-claim-controller",
+        RootCAController.name: "root-ca-cert-publisher",
+        ServiceAccountController.name: "service-account-controller",
+        ServiceLoadBalancerController.name: "service-controller",
+        StaleDisruptionController.name: "disruption-controller",
+        TaintEvictionController.name: "node-controller",
+        VolumeBinderController.name: "persistent-volume-binder",
+        LocalVolumeProvisioner.name: LocalVolumeControllers.account,
+        LocalVolumeReclaimer.name: LocalVolumeControllers.account,
+        LocalVolumeResizer.name: LocalVolumeControllers.account,
+        SnapshotContentController.name: LocalVolumeControllers.account,
+        SnapshotSourceController.name: LocalVolumeControllers.account,
+        VolumeSnapshotController.name: LocalVolumeControllers.account,
+        // Writes the secrets of all accounts, which no account may.
+        AccountTokenController.name: nil,
+    ]
+
+    /// The account of a controller; nil where it goes as the controller manager itself.
+    static func key(of controller: String) -> ObjectKey? {
+        let name: String? = self.names[controller] ?? controller
+        return name.map { ObjectKey(namespace: "kube-system", name: $0) }
+    }
+}

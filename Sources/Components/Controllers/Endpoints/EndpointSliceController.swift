@@ -1,0 +1,57 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Keeps the endpoint slices of every service that selects pods.
+package struct EndpointSliceController: Controller {
+    package static let name = "endpoint-slice-controller"
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<ObjectKey>] {
+        ServiceWatches.all + [.slices(managedBy: DiscoveryV1.EndpointSlice.controllerName)] + TopologyHints.watches
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        // The slices of a service that is gone are the garbage collector's.
+        guard let service = world.get(CoreV1.Service.self, key), service.selectsPods, !service.metadata.isDeleting
+        else {
+            return Reconciliation()
+        }
+        let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
+        let present = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, "\(key)").filter { slice in
+            slice.manager == DiscoveryV1.EndpointSlice.controllerName && !slice.metadata.isDeleting
+        }
+        let types = service.families.map(\.rawValue)
+        var writes: [Write] = []
+        for family in service.families {
+            let endpoints = PodEndpoint.all(of: service, pods, family: family)
+            var zones: [String: String] = [:]
+            for name in Set(endpoints.map(\.nodeName)) {
+                let node = world.get(CoreV1.Node.self, ObjectKey(name: name))
+                zones[name] = node?.metadata.labels[TopologyHints.zoneLabel]
+            }
+            let hints = TopologyHints.zones(of: endpoints, for: service, zones: zones, in: world)
+            let plan = SlicePlan(service: service, addressType: family.rawValue, zones: zones, hints: hints)
+            writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.rawValue })
+        }
+        return Reconciliation(writes + present.filter { !types.contains($0.addressType) }.map { .delete($0) })
+    }
+}
+
+extension Watch where Key == ObjectKey {
+    /// The slices that a controller makes; the work is about their services.
+    static func slices(managedBy controller: String) -> Watch {
+        Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, _ in
+            // Somebody may have taken the labels away by which it is found.
+            let services = [change.old, change.new].compactMap { object -> ObjectKey? in
+                let slice = object.map(DiscoveryV1.EndpointSlice.init(underlying:))
+                return slice?.manager == controller ? slice?.service : nil
+            }
+            return Set(services).sorted()
+        }
+    }
+}

@@ -1,0 +1,101 @@
+internal import ControllerRuntime
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// Spreads a service's endpoints over slices so that few slices change: who stands in a slice stays there.
+struct SlicePlan {
+    /// Endpoints of one slice.
+    static let endpointsMax = 100
+
+    let service: CoreV1.Service
+    /// The IP family of all its endpoints and slices.
+    let addressType: String
+    /// The zones of nodes by their names.
+    let zones: [String: String]
+    /// The zones that endpoints shall serve, by their pods' uids.
+    let hints: [String: String]
+
+    /// The writes that turn the present slices into ones that say what `endpoints` says.
+    func writes(for endpoints: [PodEndpoint], present: [DiscoveryV1.EndpointSlice]) -> [Write] {
+        var groups = Dictionary(grouping: endpoints, by: { $0.ports })
+        // A service without any endpoint shows that by one empty slice.
+        if groups.isEmpty { groups[[]] = [] }
+        var remaining = present
+        var writes: [Write] = []
+        for (ports, members) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+            let fitting = remaining.filter { $0.ports.map(\.asPort).sorted() == ports }
+            remaining.removeAll { slice in fitting.contains { $0.metadata.uid == slice.metadata.uid } }
+            writes += self.fill(fitting, members: members, ports: ports)
+        }
+        return writes + remaining.map { .delete($0) }
+    }
+
+    private func fill(
+        _ slices: [DiscoveryV1.EndpointSlice],
+        members: [PodEndpoint],
+        ports: [PodEndpoint.Port]
+    ) -> [Write] {
+        var unplaced = Dictionary(members.map { ($0.target.uid, $0) }, uniquingKeysWith: { first, _ in first })
+        var contents = slices.map { slice -> [PodEndpoint] in
+            slice.endpoints.compactMap { unplaced.removeValue(forKey: $0.targetRef?.uid ?? "") }
+        }
+        var rest = unplaced.values.sorted { ($0.address, $0.target.uid) < ($1.address, $1.target.uid) }[...]
+        for place in contents.indices {
+            let room = max(0, Self.endpointsMax - contents[place].count)
+            contents[place] += rest.prefix(room)
+            rest = rest.dropFirst(room)
+        }
+        var writes: [Write] = []
+        let keepsOne = members.isEmpty
+        for (place, slice) in slices.enumerated() {
+            if contents[place].isEmpty, !(keepsOne && place == 0) {
+                writes.append(.delete(slice))
+                continue
+            }
+            let updated = self.slice(slice, endpoints: contents[place], ports: ports)
+            if updated != slice { writes.append(.update(updated).tolerating(.notFound)) }
+        }
+        while !rest.isEmpty || (slices.isEmpty && writes.isEmpty) {
+            let made = self.slice(nil, endpoints: Array(rest.prefix(Self.endpointsMax)), ports: ports)
+            writes.append(.create(made))
+            rest = rest.dropFirst(Self.endpointsMax)
+        }
+        return writes
+    }
+
+    private func slice(
+        _ present: DiscoveryV1.EndpointSlice?,
+        endpoints: [PodEndpoint],
+        ports: [PodEndpoint.Port]
+    ) -> DiscoveryV1.EndpointSlice {
+        var slice = present ?? DiscoveryV1.EndpointSlice()
+        slice.metadata.namespace = self.service.metadata.namespace
+        if present == nil { slice.metadata.generateName = "\(self.service.metadata.name)-" }
+        slice.metadata.labels = self.service.metadata.labels
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] = self.service.metadata.name
+        slice.metadata.labels[DiscoveryV1.EndpointSlice.managedByLabel] = DiscoveryV1.EndpointSlice.controllerName
+        if self.service.isHeadless { slice.metadata.labels[CoreV1.Service.headlessLabel] = "" }
+        slice.metadata.ownerReferences = [MetaV1.OwnerReference(controller: self.service)]
+        slice.addressType = self.addressType
+        slice.ports = ports.map(\.inSlice)
+        slice.endpoints = endpoints.map(self.endpoint)
+        return slice
+    }
+
+    private func endpoint(_ endpoint: PodEndpoint) -> DiscoveryV1.Endpoint {
+        DiscoveryV1.Endpoint {
+            $0.addresses = [endpoint.address]
+            $0.conditions.ready = endpoint.isReady
+            $0.conditions.serving = endpoint.isServing
+            $0.conditions.terminating = endpoint.isTerminating
+            $0.hostname = endpoint.hostname
+            $0.nodeName = endpoint.nodeName.nonEmpty
+            $0.zone = self.zones[endpoint.nodeName]
+            $0.hints = self.hints[endpoint.target.uid].map { zone in
+                DiscoveryV1.EndpointHints { $0.forZones = [DiscoveryV1.ForZone { $0.name = zone }] }
+            }
+            $0.targetRef = endpoint.target
+        }
+    }
+}

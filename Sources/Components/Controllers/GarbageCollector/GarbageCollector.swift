@@ -1,0 +1,210 @@
+package import ControllerRuntime
+package import Core
+package import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Deletes objects whose owners are all gone, and carries out the wishes that deletions leave as finalizers.
+package struct GarbageCollector: Controller {
+    package typealias Key = GarbageKey
+
+    package static let name = "garbage-collector-controller"
+    static let foreground = "foregroundDeletion"
+    static let orphan = "orphan"
+    /// Retry interval for an owner whose kind is not served.
+    private static let unknownPeriod = Duration.seconds(30)
+    /// Retry interval while the dependents are not yet fully listed.
+    private static let listingPeriod = Duration.milliseconds(100)
+
+    private let graph: OwnerGraph
+
+    /// Makes the collector for all resources that the server serves, custom ones too, but events, which nobody owns.
+    package init(resources served: ResourceRegistry = .builtIn) {
+        let resources = served.resources.filter { definition in
+            definition.verbs.contains(.delete) && definition.verbs.contains(.watch) && definition.isPrimary
+                && definition.kind != "Event"
+        }
+        self.graph = OwnerGraph(served: served, builtIn: resources.map(\.groupVersionResource))
+    }
+
+    package var watches: [Watch<GarbageKey>] {
+        self.graph.builtIn.map { resource in
+            Watch(resource, indexes: [.owner]) { self.work(resource, change: $0, in: $1) }
+        } + [.custom(indexes: [.owner]) { self.work($0, change: $1, in: $2) }]
+    }
+
+    private func work(
+        _ resource: GroupVersionResource,
+        change: ObjectChange,
+        in world: borrowing World
+    ) -> [GarbageKey] {
+        let metadata = change.metadata
+        if change.new != nil {
+            let isOfInterest = !metadata.ownerReferences.isEmpty || metadata.isDeleting
+            let own = isOfInterest ? [GarbageKey(resource, ObjectKey(metadata))] : []
+            return own + self.released(by: change, world)
+        }
+        // Its dependents have lost an owner, its owners may have waited for its end.
+        var keys = self.graph.dependents(of: metadata.uid, world).map(\.key)
+        for reference in metadata.ownerReferences {
+            if let owner = self.graph.key(of: reference, namespace: metadata.namespace, world) { keys.append(owner) }
+        }
+        return keys
+    }
+
+    /// The owners that waited for an object and do so no more, though it is still there.
+    private func released(by change: ObjectChange, _ world: borrowing World) -> [GarbageKey] {
+        guard let old = change.old else { return [] }
+        let before: MetaV1.ObjectMeta = old[1]
+        let waiting = Set(change.metadata.ownerReferences.filter { $0.blockOwnerDeletion ?? false }.map(\.uid))
+        var keys: [GarbageKey] = []
+        for reference in before.ownerReferences where reference.blockOwnerDeletion ?? false {
+            guard !waiting.contains(reference.uid),
+                case .waiting = self.graph.state(of: reference, namespace: before.namespace, world),
+                let owner = self.graph.key(of: reference, namespace: before.namespace, world)
+            else { continue }
+            keys.append(owner)
+        }
+        return keys
+    }
+
+    package func reconcile(_ key: GarbageKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let object = world[key.resource][key.object] else { return Reconciliation() }
+        let node = OwnerGraph.Node(key: key, object: object)
+        if node.metadata.isDeleting {
+            let finalizers = node.metadata.finalizers
+            let isOrphaning = finalizers.contains(Self.orphan)
+            guard isOrphaning || finalizers.contains(Self.foreground) else { return Reconciliation() }
+            var result = Reconciliation()
+            guard world.unlisted.isEmpty else {
+                result.requeue(at: now + Self.listingPeriod)
+                return result
+            }
+            result.writes =
+                isOrphaning ? self.orphanDependents(of: node, world) : self.deleteDependents(of: node, world)
+            return result
+        }
+        var result = Reconciliation(self.collect(node, world))
+        let namespace = node.metadata.namespace
+        for reference in node.metadata.ownerReferences {
+            if self.graph.resource(of: reference, world) == nil { result.requeue(at: now + Self.unknownPeriod) }
+            guard self.graph.isMisplaced(reference, namespace: namespace, world) else { continue }
+            result.events.append(Self.misplacedOwner(reference, of: node, world))
+        }
+        return result
+    }
+
+    /// Nothing else would tell why the object goes, or why it never does.
+    private static func misplacedOwner(
+        _ reference: MetaV1.OwnerReference,
+        of node: OwnerGraph.Node,
+        _ world: borrowing World
+    ) -> EventNote {
+        let (resource, metadata) = (node.key.resource, node.metadata)
+        let custom = world.customResources.first { $0.resource == resource }?.groupKind.kind
+        let kind = GroupVersionKind(
+            group: resource.group,
+            version: resource.version,
+            kind: ResourceRegistry.withAllFeatures.resource(resource)?.kind ?? custom ?? ""
+        )
+        let object = CoreV1.ObjectReference {
+            $0.apiVersion = kind.apiVersion
+            $0.kind = kind.kind
+            $0.namespace = metadata.namespace
+            $0.name = metadata.name
+            $0.uid = metadata.uid
+        }
+        let owner =
+            "[\(reference.apiVersion)/\(reference.kind), namespace: \(metadata.namespace), name: \(reference.name), "
+            + "uid: \(reference.uid)]"
+        let message = "ownerRef \(owner) does not exist in namespace \"\(metadata.namespace)\""
+        return EventNote(object: object, type: .warning, reason: "OwnerRefInvalidNamespace", message: message)
+    }
+
+    /// Deletes an object without owners; while one remains, takes out the references to those that are gone, or that
+    /// wait for the object's end.
+    private func collect(_ node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
+        let metadata = node.metadata
+        var absent: [(MetaV1.OwnerReference, GarbageKey)] = []
+        var waiting: Set<String> = []
+        var isOwned = false
+        var isKept = false
+        for reference in metadata.ownerReferences {
+            switch self.graph.state(of: reference, namespace: metadata.namespace, world) {
+            case .solid: (isOwned, isKept) = (true, true)
+            case .unknown: isKept = true
+            case .waiting: waiting.insert(reference.uid)
+            case .absent(let key): absent.append((reference, key))
+            }
+        }
+        let isWaitedFor = !waiting.isEmpty
+        guard isWaitedFor || !absent.isEmpty else { return [] }
+        // The informers may not have seen an owner yet that was made just before its dependent.
+        let checks = absent.map { Write(.requireGone($0.1.resource, $0.1.object, uid: $0.0.uid)) }
+        if isKept {
+            let gone = Set(absent.map(\.0.uid)).union(isOwned ? waiting : [])
+            guard !gone.isEmpty else { return [] }
+            return checks + [Self.withoutOwners(node) { gone.contains($0.uid) }]
+        }
+        let dependents = self.graph.dependents(of: metadata.uid, world)
+        guard isWaitedFor, !dependents.isEmpty else {
+            return checks + [Self.delete(node, metadata.finalizers.contains(Self.orphan) ? .orphan : .background)]
+        }
+        // Owners that wait for each other would wait for ever, so none waits for an object that may close a circle.
+        let mayCloseCircle = dependents.contains { dependent in
+            dependent.metadata.isDeleting && dependent.metadata.finalizers.contains(Self.foreground)
+        }
+        return checks + (mayCloseCircle ? [Self.unblocked(node)] : []) + [Self.delete(node, .foreground)]
+    }
+
+    /// An owner that waits for its dependents' end: tells them to go, and lets it go after the last.
+    private func deleteDependents(of node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
+        let blocking = self.graph.dependents(of: node.metadata.uid, world).filter { dependent in
+            // Nothing waits for itself.
+            dependent.key != node.key
+                && dependent.metadata.ownerReferences.contains {
+                    $0.uid == node.metadata.uid && $0.blockOwnerDeletion ?? false
+                }
+        }
+        guard !blocking.isEmpty else {
+            return [Self.withoutFinalizer(node, Self.foreground)]
+        }
+        return blocking.filter { !$0.metadata.isDeleting }.flatMap { self.collect($0, world) }
+    }
+
+    /// An owner whose dependents are to outlive it: takes their references to it out, and lets it go.
+    private func orphanDependents(of node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
+        let uid = node.metadata.uid
+        return self.graph.dependents(of: uid, world).map { dependent in
+            Self.withoutOwners(dependent) { $0.uid == uid }
+        } + [Self.withoutFinalizer(node, Self.orphan)]
+    }
+
+    private static func withoutOwners(
+        _ node: OwnerGraph.Node,
+        _ isOver: (MetaV1.OwnerReference) -> Bool
+    ) -> Write {
+        let rest = node.metadata.ownerReferences.filter { !isOver($0) }
+        return .patchOwners(rest, of: node.metadata, in: node.key.resource)
+    }
+
+    /// No owner waits for the object any more.
+    private static func unblocked(_ node: OwnerGraph.Node) -> Write {
+        let references = node.metadata.ownerReferences.map { reference in
+            var reference = reference
+            reference.blockOwnerDeletion = false
+            return reference
+        }
+        return .patchOwners(references, of: node.metadata, in: node.key.resource)
+    }
+
+    private static func withoutFinalizer(_ node: OwnerGraph.Node, _ finalizer: String) -> Write {
+        let rest = node.metadata.finalizers.filter { $0 != finalizer }
+        return .patchFinalizers(rest, of: node.metadata, in: node.key.resource)
+    }
+
+    private static func delete(_ node: OwnerGraph.Node, _ propagation: DeleteOptions.Propagation) -> Write {
+        let options = DeleteOptions(propagation: propagation, uid: node.metadata.uid)
+        return Write(.delete(node.key.resource, node.key.object, options)).tolerating(.notFound)
+    }
+}

@@ -1,0 +1,89 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Runs pods until so many of them have succeeded.
+package struct JobController: Controller {
+    package static let name = "job-controller"
+    /// The `managedBy` value of the Jobs that this controller manages.
+    private static let manager = "kubernetes.io/job-controller"
+    /// Pods made or deleted at a time; the rest follows.
+    private static let burstMax = 500
+    private static let backoffMin = Duration.seconds(10)
+    private static let backoffMax = Duration.seconds(600)
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<ObjectKey>] {
+        [
+            .objects(BatchV1.Job.self),
+            .dependents(CoreV1.Pod.self, of: BatchV1.Job.self) { $0.spec.selector },
+        ]
+    }
+
+    /// The job's pods are counted: it is neither over nor on its way out.
+    static func isTracked(_ job: BatchV1.Job) -> Bool { job.status.end == nil && !job.metadata.isDeleting }
+
+    /// The job, with its pods, is another controller's.
+    static func isForeign(_ job: BatchV1.Job) -> Bool { job.spec.managedBy ?? Self.manager != Self.manager }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let job = world.get(BatchV1.Job.self, key), Self.isTracked(job), !Self.isForeign(job),
+            let selector = try? LabelSelector(job.spec.selector), !selector.isEverything
+        else { return Reconciliation() }
+        let claim = Claim<CoreV1.Pod>(
+            by: job,
+            selector: selector,
+            canAdopt: true,
+            finalizer: JobLabels.finalizer,
+            world
+        )
+        guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
+        var pass = JobPass(job, JobPods(claim.owned, of: job), now: now)
+        let outcome = JobOutcome(decided: job.status) ?? pass.outcome
+        if outcome == nil {
+            pass.suspendOrResume()
+            if !pass.isSuspended { self.scale(&pass, now: now) }
+        }
+        pass.finish(outcome)
+        return pass.result
+    }
+
+    private func scale(_ pass: inout JobPass, now: Instant) {
+        if let deadline = pass.deadline { pass.result.requeue(at: deadline) }
+        let surplus = pass.surplus
+        guard surplus.isEmpty else { return pass.dismiss(Array(surplus.prefix(Self.burstMax))) }
+        let missing = min(pass.missing, Self.burstMax)
+        guard missing > 0 else { return }
+        // Indexes with limits of their own have pauses of their own.
+        if pass.failedIndexes == nil {
+            let pause = Self.pause(after: pass.pods.failuresInARow)
+            if let last = pass.pods.lastFailure?.happened(by: now), now < last + pause {
+                return pass.result.requeue(at: last + pause)
+            }
+        }
+        guard pass.isIndexed else {
+            for _ in 0..<missing { pass.create() }
+            return
+        }
+        for index in pass.openIndexes(atMost: missing) {
+            if let predecessor = pass.predecessors[index] {
+                let last = JobPods.end(predecessor).happened(by: now)
+                let moment = last + Self.pause(after: predecessor.indexFailures.total + 1)
+                guard now >= moment else {
+                    pass.result.requeue(at: moment)
+                    continue
+                }
+            }
+            pass.create(index: index)
+        }
+    }
+
+    /// After a failure there is a pause, the longer the more of them came in a row.
+    private static func pause(after failures: Int) -> Duration {
+        failures == 0 ? .zero : min(self.backoffMin * (1 << min(failures - 1, 10)), self.backoffMax)
+    }
+}

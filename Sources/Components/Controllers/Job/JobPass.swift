@@ -1,0 +1,274 @@
+internal import ControllerRuntime
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// One look at a job: what is counted, made and deleted, and the status that comes of it.
+struct JobPass {
+    /// Pods that are noted in the status and let go at a time; the rest follows.
+    private static let releasesMax = 500
+
+    let job: BatchV1.Job
+    let pods: JobPods
+    let now: Instant
+    /// The job with its new status.
+    private(set) var updated: BatchV1.Job
+    var result = Reconciliation()
+    /// Successes, those not yet counted included.
+    private(set) var succeeded = 0
+    /// Failures, those not yet counted included.
+    private(set) var failed = 0
+    private(set) var completedIndexes: IndexSet
+    /// The indexes that are not tried again; nil where all have one limit together.
+    private(set) var failedIndexes: IndexSet?
+    /// Under `backoffLimitPerIndex`, the last failed pod of each index that has no replacement yet. It is retained
+    /// until then, because the replacement continues its failure count.
+    private(set) var predecessors: [Int: CoreV1.Pod] = [:]
+
+    private var noted: BatchV1.UncountedTerminatedPods
+    private var dismissed: Set<String> = []
+    private var deletions: [Write] = []
+    private var creations: [Write] = []
+
+    init(_ job: BatchV1.Job, _ pods: JobPods, now: Instant) {
+        self.job = job
+        self.pods = pods
+        self.now = now
+        self.updated = job
+        self.noted = job.status.uncountedTerminatedPods ?? BatchV1.UncountedTerminatedPods()
+        self.completedIndexes = IndexSet(job.status.completedIndexes, limit: Int(job.spec.completions ?? 0))
+        if job.status.startTime == nil, !self.isSuspended { self.updated.status.startTime = MetaV1.Time(now) }
+        self.countReleased()
+        self.countEnded()
+    }
+
+    var isSuspended: Bool { self.job.spec.suspend ?? false }
+    var isIndexed: Bool { self.job.spec.completionMode == "Indexed" }
+
+    // MARK: Counting
+
+    /// Makes a count of the pods that were noted before and have been let go since.
+    private mutating func countReleased() {
+        let isReleased = { [pods] (uid: String) in !pods.isHeld(uid) }
+        let status = self.updated.status
+        self.updated.status.succeeded = status.succeeded.plus(Int32(self.noted.succeeded.count(where: isReleased)))
+        self.updated.status.failed = status.failed.plus(Int32(self.noted.failed.count(where: isReleased)))
+        self.noted.succeeded.removeAll(where: isReleased)
+        self.noted.failed.removeAll(where: isReleased)
+    }
+
+    private mutating func countEnded() {
+        let known = Set(self.noted.succeeded + self.noted.failed)
+        let succeeded = self.pods.held.filter { $0.status.phase == "Succeeded" }
+        let failed = self.pods.held.filter(self.pods.isFailed)
+        self.succeeded = Int(self.updated.status.succeeded) + self.noted.succeeded.count
+        self.succeeded += succeeded.count { !known.contains($0.metadata.uid) }
+        self.failed = Int(self.updated.status.failed) + self.noted.failed.count
+        self.failed += failed.count { !known.contains($0.metadata.uid) && self.counts($0) }
+        guard self.isIndexed else { return }
+        // Two pods of one index are one success.
+        self.completedIndexes = self.completedIndexes.union(IndexSet(succeeded.compactMap(self.pods.index)))
+        self.succeeded = self.completedIndexes.count
+        if let limit = self.job.spec.backoffLimitPerIndex { self.countFailedIndexes(failed, limit: Int(limit)) }
+    }
+
+    private mutating func countFailedIndexes(_ failed: [CoreV1.Pod], limit: Int) {
+        let before = IndexSet(self.job.status.failedIndexes ?? "", limit: Int(self.job.spec.completions ?? 0))
+        let last = failed.filter { pod in
+            let rule = self.job.spec.podFailurePolicy?.match(pod)
+            return rule?.action == "FailIndex" || (rule?.action != "Ignore" && pod.indexFailures.counted >= limit)
+        }
+        let failedIndexes = before.union(IndexSet(last.compactMap(self.pods.index)))
+        self.failedIndexes = failedIndexes
+        let settled = self.completedIndexes.union(failedIndexes)
+        let active = Set(self.pods.active.compactMap(self.pods.index))
+        for pod in failed {
+            guard let index = self.pods.index(of: pod), !settled.contains(index), !active.contains(index) else {
+                continue
+            }
+            let isLater = self.predecessors[index].map { other in
+                (other.indexFailures.total, JobPods.end(other)) <= (pod.indexFailures.total, JobPods.end(pod))
+            }
+            if isLater ?? true { self.predecessors[index] = pod }
+        }
+    }
+
+    /// The end of this pod counts as a failure, if it is one.
+    private func counts(_ pod: CoreV1.Pod) -> Bool {
+        self.pods.isPart(pod) && self.job.spec.podFailurePolicy?.match(pod)?.action != "Ignore"
+    }
+
+    // MARK: Deciding
+
+    /// The desired number of active pods.
+    private var wantedActive: Int {
+        let parallelism = Int(self.job.spec.parallelism ?? 1)
+        guard let completions = self.job.spec.completions else {
+            // After the first success no more are started; those that run may end.
+            return self.succeeded > 0 ? self.pods.active.count : parallelism
+        }
+        return min(parallelism, max(0, Int(completions) - self.succeeded))
+    }
+
+    /// Pods to start, unless there is a pause.
+    var missing: Int {
+        self.wantedActive - self.pods.active.count - (self.pods.areReplacedLate ? self.pods.terminating.count : 0)
+    }
+
+    /// Active pods that are too many, or whose part another does or nobody needs.
+    var surplus: [CoreV1.Pod] {
+        let active = self.pods.active
+        let excess = active.count - self.wantedActive
+        let parts = self.isIndexed ? Set(active.compactMap(self.pods.index)).count : active.count
+        guard excess > 0 || parts < active.count else { return [] }
+        let order = DeletionOrder(related: active, now: self.now).sorted(active)
+        var taken: Set<Int> = []
+        let needless = order.reversed().filter { pod in
+            self.isIndexed && !(self.pods.index(of: pod).map { taken.insert($0).inserted } ?? false)
+        }
+        let uids = Set(needless.map(\.metadata.uid))
+        return needless + order.filter { !uids.contains($0.metadata.uid) }.prefix(max(0, excess - needless.count))
+    }
+
+    /// The first indexes that are neither settled nor worked on.
+    func openIndexes(atMost count: Int) -> [Int] {
+        let working = self.pods.active + (self.pods.areReplacedLate ? self.pods.terminating : [])
+        let taken = self.completedIndexes.union(self.failedIndexes ?? IndexSet())
+            .union(IndexSet(working.compactMap(self.pods.index)))
+        return taken.missing(below: Int(self.job.spec.completions ?? 0), atMost: count)
+    }
+
+    mutating func suspendOrResume() {
+        let wasSuspended = self.job.status.conditions.contains { $0.type == "Suspended" && $0.status == "True" }
+        if self.isSuspended {
+            self.dismiss(self.pods.active)
+            guard !wasSuspended else { return }
+            self.updated.status.set(
+                "Suspended",
+                value: "True",
+                reason: "JobSuspended",
+                message: "Job suspended",
+                now: self.now
+            )
+            self.result.events.append(
+                EventNote(object: self.job, type: .normal, reason: "Suspended", message: "Job suspended")
+            )
+        } else if wasSuspended {
+            // The deadline is about the time since then.
+            self.updated.status.startTime = MetaV1.Time(self.now)
+            self.updated.status.set(
+                "Suspended",
+                value: "False",
+                reason: "JobResumed",
+                message: "Job resumed",
+                now: self.now
+            )
+            self.result.events.append(
+                EventNote(object: self.job, type: .normal, reason: "Resumed", message: "Job resumed")
+            )
+        }
+    }
+
+    /// Deletes pods that are not needed any more, which is no failure of theirs.
+    mutating func dismiss(_ pods: [CoreV1.Pod]) {
+        self.dismissed.formUnion(pods.map(\.metadata.uid))
+        self.delete(pods)
+    }
+
+    private mutating func delete(_ pods: [CoreV1.Pod]) {
+        self.deletions += pods.map { pod in
+            let message = "Deleted pod: \(pod.metadata.name)"
+            return .delete(
+                pod,
+                onSuccess: EventNote(object: self.job, type: .normal, reason: "SuccessfulDelete", message: message)
+            )
+        }
+    }
+
+    /// Makes a pod, for an index where the job has them.
+    mutating func create(index: Int? = nil) {
+        self.creations.append(self.creation(index: index))
+    }
+
+    // MARK: Writing
+
+    /// Puts the writes in order: what is noted must be on record before a pod is let go, and pods that are not to count
+    /// as failures must be let go before they are deleted.
+    /// - Parameter outcome: how the job ends, if that is decided. It is over when no pod is left and all are counted.
+    mutating func finish(_ outcome: JobOutcome?) {
+        if let outcome {
+            self.updated.status.set(
+                outcome.interimType,
+                value: "True",
+                reason: outcome.reason,
+                message: outcome.message,
+                now: self.now
+            )
+            if outcome.isSuccess { self.dismiss(self.pods.active) } else { self.delete(self.pods.active) }
+        }
+        let releases = self.release(outcome)
+        self.updated.status.uncountedTerminatedPods = self.noted
+        if self.isIndexed {
+            self.updated.status.succeeded = Int32(self.completedIndexes.count)
+            self.updated.status.completedIndexes = self.completedIndexes.text
+            self.updated.status.failedIndexes = self.failedIndexes?.text
+        }
+        self.updated.status.active = Int32(self.pods.active.count)
+        self.updated.status.ready = Int32(self.pods.ready)
+        self.updated.status.terminating = Int32(self.pods.terminating.count)
+        let isCounted = self.pods.held.isEmpty && self.noted.succeeded.isEmpty && self.noted.failed.isEmpty
+        if let outcome, isCounted, self.pods.active.isEmpty, self.pods.terminating.isEmpty { self.end(outcome) }
+        if self.updated.status != self.job.status { self.result.writes.append(.updateStatus(self.updated)) }
+        self.result.writes += releases + self.deletions + self.creations
+    }
+
+    /// Notes the pods that have ended, and lets them go: all, if the job ends.
+    private mutating func release(_ outcome: JobOutcome?) -> [Write] {
+        let known = Set(self.noted.succeeded + self.noted.failed)
+        let (dismissed, others) = (
+            self.pods.held.filter { self.dismissed.contains($0.metadata.uid) },
+            self.pods.held.filter { !self.dismissed.contains($0.metadata.uid) }
+        )
+        let over = others.filter { pod in
+            if outcome != nil || pod.status.phase == "Succeeded" { return true }
+            let predecessor = self.pods.index(of: pod).flatMap { self.predecessors[$0] }
+            return self.pods.isFailed(pod) && predecessor?.metadata.uid != pod.metadata.uid
+        }.prefix(Self.releasesMax)
+        for pod in over where !known.contains(pod.metadata.uid) {
+            if pod.status.phase == "Succeeded" {
+                // The index says enough of a pod that has one.
+                if !self.isIndexed { self.noted.succeeded.append(pod.metadata.uid) }
+            } else if self.pods.isFailed(pod) || outcome?.isSuccess == false, self.counts(pod) {
+                // What still runs when the job fails, fails with it.
+                self.noted.failed.append(pod.metadata.uid)
+            }
+        }
+        return (over + dismissed).map(Write.releaseFromJob)
+    }
+
+    private mutating func end(_ outcome: JobOutcome) {
+        self.updated.status.set(
+            outcome.finalType,
+            value: "True",
+            reason: outcome.reason,
+            message: outcome.message,
+            now: self.now
+        )
+        guard outcome.isSuccess else {
+            return self.result.events.append(
+                EventNote(object: self.job, type: .warning, reason: outcome.reason, message: outcome.message)
+            )
+        }
+        self.updated.status.completionTime = MetaV1.Time(self.now)
+        if let completions = self.job.spec.completions, self.updated.status.succeeded > completions {
+            let message = "Too many succeeded pods running after completion count reached"
+            self.result.events.append(
+                EventNote(object: self.job, type: .warning, reason: "TooManySucceededPods", message: message)
+            )
+        }
+        self.result.events.append(
+            EventNote(object: self.job, type: .normal, reason: "Completed", message: "Job completed")
+        )
+    }
+}

@@ -1,0 +1,54 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Gives every node its part of each network that pods' addresses are from.
+package struct NodeIPAMController: Controller {
+    package static let name = "node-ipam-controller"
+    /// All nodes share one key, so that no part is given out twice.
+    private static let key = ObjectKey(name: "nodes")
+
+    private let pools: [CIDRPool]
+
+    /// Makes the controller that hands out parts of `pools`, one per IP family.
+    package init(pools: [CIDRPool]) {
+        self.pools = pools
+    }
+
+    package var watches: [Watch<ObjectKey>] {
+        [
+            Watch(CoreV1.Node.resource) { change, _ in
+                let isBare = change.new.map { CoreV1.Node(underlying: $0).spec.podCIDR.isEmpty } ?? true
+                return isBare ? [Self.key] : []
+            }
+        ]
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        let nodes = world.list(CoreV1.Node.self)
+        var taken = Set(nodes.flatMap { $0.spec.podCIDRs + [$0.spec.podCIDR] }.compactMap { CIDR($0)?.masked })
+        var result = Reconciliation()
+        for node in nodes where node.spec.podCIDR.isEmpty && !node.metadata.isDeleting {
+            let parts = self.pools.compactMap { $0.free(taken: taken) }
+            guard let first = parts.first, parts.count == self.pools.count else {
+                result.events.append(
+                    EventNote(
+                        object: node,
+                        type: .normal,
+                        reason: "CIDRNotAvailable",
+                        message: "Node \(node.metadata.name) status is now: CIDRNotAvailable"
+                    )
+                )
+                continue
+            }
+            taken.formUnion(parts)
+            var updated = node
+            updated.spec.podCIDR = first.description
+            updated.spec.podCIDRs = parts.map(\.description)
+            result.writes.append(.update(updated).tolerating(.notFound))
+        }
+        return result
+    }
+}

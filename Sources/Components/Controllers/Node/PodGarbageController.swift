@@ -1,0 +1,163 @@
+package import ControllerRuntime
+package import Core
+package import KubernetesAPI
+package import KubernetesClient
+internal import Synchronization
+internal import Wire
+
+/// The pod garbage collector: removes pods that have no kubelet any more that would, and the oldest of those that have
+/// ended when there are too many.
+package struct PodGarbageController: Controller {
+    package static let name = "pod-garbage-collector-controller"
+    /// The quarantine time before a missing node's pods count as orphaned: the node may only be re-registering.
+    static let quarantine = Duration.seconds(40)
+    /// Interval for rechecking whether the node is back and pending deletions have completed.
+    static let checkPeriod = Duration.seconds(10)
+    private static let outOfServiceTaint = "node.kubernetes.io/out-of-service"
+
+    private static let terminated = ObjectIndex("terminated") { message in
+        CoreV1.Pod(underlying: message).isTerminated ? [""] : []
+    }
+
+    /// For how long nodes have been missing that pods are bound to, by their names.
+    private final class Absences: Sendable {
+        let vigils = Mutex<[String: Vigil]>([:])
+    }
+
+    private let terminatedPodThreshold: Int
+    private let absences = Absences()
+
+    /// Makes the controller.
+    /// - Parameter terminatedPodThreshold: pods that have ended and may stay (`--terminated-pod-gc-threshold`); 0: all.
+    package init(terminatedPodThreshold: Int) {
+        self.terminatedPodThreshold = terminatedPodThreshold
+    }
+
+    package var watches: [Watch<Key>] {
+        [
+            Watch(CoreV1.Pod.resource, indexes: [.nodeName, Self.terminated]) { change, world in
+                guard let pod = change.new.map(CoreV1.Pod.init(underlying:)) else { return [] }
+                var keys: [Key] = []
+                if pod.metadata.isDeleting { keys.append(.pod(ObjectKey(pod.metadata))) }
+                let node = ObjectKey(name: pod.spec.nodeName)
+                if !node.name.isEmpty, world.get(CoreV1.Node.self, node) == nil { keys.append(.node(node.name)) }
+                let wasTerminated = change.old.map { CoreV1.Pod(underlying: $0).isTerminated } ?? false
+                if pod.isTerminated, !wasTerminated { keys.append(.terminated) }
+                return keys
+            },
+            Watch(CoreV1.Node.resource) { change, world in
+                let name = change.metadata.name
+                guard change.old != nil, let node = change.new.map(CoreV1.Node.init(underlying:)) else {
+                    return [.node(name)]
+                }
+                guard Self.isOutOfService(node) else { return [] }
+                return world.list(CoreV1.Pod.self, by: .nodeName, name).filter(\.metadata.isDeleting).map {
+                    .pod(ObjectKey($0.metadata))
+                }
+            },
+        ]
+    }
+
+    package func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation {
+        switch key {
+        case .pod(let key): self.collectTerminating(key, world)
+        case .node(let name): self.collectOrphans(of: name, world, now: now)
+        case .terminated: self.collectTerminated(world, now: now)
+        }
+    }
+
+    // MARK: Pods that are being deleted
+
+    /// A pod that was never bound, or whose node somebody has declared out of service, has nobody who stops it.
+    private func collectTerminating(_ key: ObjectKey, _ world: borrowing World) -> Reconciliation {
+        guard let pod = world.get(CoreV1.Pod.self, key), pod.metadata.isDeleting else { return Reconciliation() }
+        if !pod.spec.nodeName.isEmpty {
+            let node = world.get(CoreV1.Node.self, ObjectKey(name: pod.spec.nodeName))
+            guard node.map(Self.isOutOfService) ?? false else { return Reconciliation() }
+        }
+        return Reconciliation(Self.remove(pod))
+    }
+
+    private static func isOutOfService(_ node: CoreV1.Node) -> Bool {
+        node.spec.taints.contains { $0.key == Self.outOfServiceTaint }
+            && !node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+    }
+
+    // MARK: Pods of nodes that are gone
+
+    private func collectOrphans(of name: String, _ world: borrowing World, now: Instant) -> Reconciliation {
+        let node = ObjectKey(name: name)
+        let pods = world.list(CoreV1.Pod.self, by: .nodeName, name)
+        guard !pods.isEmpty, world.get(CoreV1.Node.self, node) == nil else {
+            self.absences.vigils.withLock { $0[name] = nil }
+            return Reconciliation()
+        }
+        let start = self.absences.vigils.withLock { vigils in
+            var vigil = vigils[name] ?? Vigil(gapMax: Self.checkPeriod * 2, now: now)
+            vigil.look(now: now)
+            vigils[name] = vigil
+            return vigil.start
+        }
+        var result = Reconciliation()
+        result.requeue(at: now + Self.checkPeriod)
+        guard now >= start + Self.quarantine else { return result }
+        let condition = CoreV1.PodCondition(
+            disruption: "DeletionByPodGC",
+            "PodGC: node no longer exists",
+            at: now
+        )
+        result.writes = [Write(.requireGone(CoreV1.Node.resource, node, uid: ""))]
+        result.writes += pods.flatMap { Self.remove($0, condition) }
+        return result
+    }
+
+    // MARK: Pods that have ended
+
+    private func collectTerminated(_ world: borrowing World, now: Instant) -> Reconciliation {
+        let count = world[CoreV1.Pod.resource].count(by: Self.terminated.name, "")
+        guard self.terminatedPodThreshold > 0, count > self.terminatedPodThreshold else { return Reconciliation() }
+        let pods = world.list(CoreV1.Pod.self, by: Self.terminated, "").sorted { left, right in
+            // Evicted ones say least; what a controller has made is looked at longest.
+            let isEvicted = (left.status.reason == "Evicted", right.status.reason == "Evicted")
+            if isEvicted.0 != isEvicted.1 { return isEvicted.0 }
+            let ages = (left.metadata.creationTimestamp.instant, right.metadata.creationTimestamp.instant)
+            return ages.0 == ages.1 ? left.metadata.name < right.metadata.name : ages.0 < ages.1
+        }
+        var result = Reconciliation(pods.prefix(count - self.terminatedPodThreshold).flatMap { Self.remove($0) })
+        result.requeue(at: now + Self.checkPeriod)
+        return result
+    }
+
+    /// Deletes a pod without its kubelet, as a failed one if it has not ended. What is refused does not hold up others.
+    private static func remove(_ pod: CoreV1.Pod, _ condition: CoreV1.PodCondition? = nil) -> [Write] {
+        var writes: [Write] = []
+        if !pod.isTerminated {
+            writes.append(.mark(pod, isFailed: true, condition).tolerating(.forbidden, .invalid, .internalError))
+        }
+        // Whoever holds it by a finalizer has been told.
+        let isHeld = pod.metadata.deletionGracePeriodSeconds == 0 && !pod.metadata.finalizers.isEmpty
+        if !isHeld {
+            let deletion = Write.delete(pod, gracePeriodSeconds: 0)
+            writes.append(deletion.tolerating(.forbidden, .conflict, .invalid, .internalError))
+        }
+        return writes
+    }
+}
+
+extension PodGarbageController {
+    /// A work item of the pod garbage collector.
+    package enum Key: Hashable, Comparable, Sendable {
+        /// A pod that is being deleted, perhaps without anybody who stops it.
+        case pod(ObjectKey)
+        /// The pods of a node that may be gone.
+        case node(String)
+        /// All pods that have ended.
+        case terminated
+    }
+}
+
+extension PodGarbageController.Key: ResourceKey {
+    package var subject: (resource: GroupVersionResource, key: ObjectKey)? {
+        if case .pod(let key) = self { (CoreV1.Pod.resource, key) } else { nil }
+    }
+}

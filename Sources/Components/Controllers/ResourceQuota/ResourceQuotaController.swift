@@ -1,0 +1,112 @@
+package import ControllerRuntime
+package import Core
+package import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Counts what the objects of a namespace use of its quotas.
+///
+/// Admission charges what is created; this controller counts anew when a quota is made or changed, when something is
+/// deleted or ends, and from time to time. It leaves alone what admission has just charged: a creation makes no work,
+/// because its object may not be in sight yet.
+package struct ResourceQuotaController: Controller {
+    package static let name = "resourcequota-controller"
+    static let resyncInterval = Duration.seconds(300)
+    /// Retry interval for counting objects that are not yet fully listed.
+    private static let listingPeriod = Duration.milliseconds(100)
+
+    private let builtIn: [CountedKind]
+    private let clock: any WallClock
+
+    /// Makes the controller.
+    package init(resources: ResourceRegistry = .builtIn, clock: any WallClock) {
+        self.builtIn = CountedKind.builtIn(resources)
+        self.clock = clock
+    }
+
+    package var watches: [Watch<ObjectKey>] {
+        [
+            Watch(CoreV1.ResourceQuota.resource) { change, _ in
+                guard let new = change.new.map({ CoreV1.ResourceQuota(underlying: $0) }) else { return [] }
+                let old = change.old.map { CoreV1.ResourceQuota(underlying: $0) }
+                let isCounted = old?.spec == new.spec && new.status.hard == new.spec.hard
+                return isCounted ? [] : [ObjectKey(new.metadata)]
+            },
+            .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
+        ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
+    }
+
+    private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [ObjectKey] {
+        guard kind.matters(change, now: self.clock.now()) else { return [] }
+        let quotas = world.list(CoreV1.ResourceQuota.self, namespace: change.metadata.namespace)
+        return quotas.map { ObjectKey($0.metadata) }
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let quota = world.get(CoreV1.ResourceQuota.self, key) else { return Reconciliation() }
+        var used = quota.spec.hard.mapValues { _ in Quantity.zero }
+        let kinds = self.builtIn + CountedKind.custom(world)
+        for name in used.keys where quota.status.used[name] != nil {
+            guard !kinds.contains(where: { QuotaUsage.concerns(name, $0.resource.groupResource) }) else { continue }
+            // Of a kind that is not in sight here, admission's count is the best there is.
+            used[name] = quota.status.used[name]?.amount
+        }
+        for kind in kinds {
+            let resource = kind.resource.groupResource
+            guard used.keys.contains(where: { QuotaUsage.concerns($0, resource) }) else { continue }
+            for object in kind.objects(world, namespace: key.namespace) where QuotaScope.covers(quota.spec, object) {
+                for (name, amount) in QuotaUsage.of(object, resource, now: now) {
+                    if let sum = used[name] { used[name] = sum + amount }
+                }
+            }
+        }
+        var result = Reconciliation()
+        result.requeue(at: now + (world.unlisted.isEmpty ? Self.resyncInterval : Self.listingPeriod))
+        let status = CoreV1.ResourceQuotaStatus {
+            $0.hard = quota.spec.hard
+            $0.used = used.mapValues { Resource.Quantity($0) }
+        }
+        let isSame =
+            status.hard.mapValues(\.amount) == quota.status.hard.mapValues(\.amount)
+            && used == quota.status.used.mapValues(\.amount)
+        guard !isSame else { return result }
+        var counted = quota
+        counted.status = status
+        result.writes = [.updateStatus(counted).tolerating(.notFound)]
+        return result
+    }
+}
+
+extension ResourceQuotaController {
+    /// A kind whose objects quotas count.
+    private struct CountedKind: Sendable {
+        let resource: GroupVersionResource
+
+        /// All that live in namespaces and can be watched, but events, of which there are as many as there are.
+        static func builtIn(_ served: ResourceRegistry) -> [CountedKind] {
+            served.resources.filter { definition in
+                definition.isNamespaced && definition.isPrimary && definition.kind != "Event"
+                    && Set([.create, .delete, .list, .watch]).isSubset(of: definition.verbs)
+            }.map { CountedKind(resource: $0.groupVersionResource) }
+        }
+
+        /// The custom resources whose objects are in sight.
+        static func custom(_ world: borrowing World) -> [CountedKind] {
+            let unlisted = world.unlisted
+            let custom = world.customResources.filter { $0.isNamespaced && !unlisted.contains($0.resource) }
+            return custom.map { CountedKind(resource: $0.resource) }
+        }
+
+        func objects(_ world: borrowing World, namespace: String) -> [Message] {
+            world[self.resource].objects(by: ObjectIndex.namespace.name, namespace)
+        }
+
+        /// True if a change releases or consumes quota that admission did not account for.
+        func matters(_ change: ObjectChange, now: Instant) -> Bool {
+            guard let old = change.old else { return false }
+            guard let new = change.new else { return true }
+            return QuotaUsage.of(old, self.resource.groupResource, now: now)
+                != QuotaUsage.of(new, self.resource.groupResource, now: now)
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Keeps the pods of a stateful set: each with a name, a number and volumes of its own.
+package struct StatefulSetController: Controller {
+    package static let name = "statefulset-controller"
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<ObjectKey>] {
+        [
+            .objects(AppsV1.StatefulSet.self),
+            .dependents(CoreV1.Pod.self, of: AppsV1.StatefulSet.self) { $0.spec.selector },
+            .dependents(AppsV1.ControllerRevision.self, of: AppsV1.StatefulSet.self) { $0.spec.selector },
+            Watch(CoreV1.PersistentVolumeClaim.resource) { change, world in
+                // A pod may wait for the end of its predecessor's claim.
+                guard change.new == nil else { return [] }
+                let sets = world.list(AppsV1.StatefulSet.self, namespace: change.metadata.namespace)
+                return sets.filter { set in
+                    set.spec.volumeClaimTemplates.contains { template in
+                        change.metadata.name.hasPrefix("\(template.metadata.name)-\(set.metadata.name)-")
+                    }
+                }.map { ObjectKey($0.metadata) }
+            },
+        ]
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let set = world.get(AppsV1.StatefulSet.self, key), !set.metadata.isDeleting,
+            let selector = try? LabelSelector(set.spec.selector), !selector.isEverything
+        else { return Reconciliation() }
+        // Only pods with a name of the set's are its own, whatever their labels say.
+        let claim = Claim<CoreV1.Pod>(by: set, selector: selector, canAdopt: true, world) { pod in
+            StatefulPods.ordinal(of: pod, in: set) != nil
+        }
+        let history = RevisionHistory(
+            of: set,
+            template: set.spec.template,
+            selector: selector,
+            collisionCount: set.status.collisionCount,
+            label: RevisionHistory.statefulHashLabel,
+            world
+        )
+        var result = Reconciliation(claim.writes + history.writes)
+        guard result.writes.isEmpty else {
+            // A collision is known only as long as the new revision is not there.
+            if history.collisionCount != set.status.collisionCount {
+                var updated = set
+                updated.status.collisionCount = history.collisionCount
+                result.writes.append(.updateStatus(updated).tolerating(.notFound))
+            }
+            return result
+        }
+        let pods = StatefulPods(set: set, history: history, pods: claim.owned, now: now)
+        result.writes = pods.relabelings + pods.retain { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
+        result.writes += pods.step { world.get(CoreV1.PersistentVolumeClaim.self, $0) }
+        var updated = set
+        updated.status = pods.status
+        if updated.status != set.status {
+            // Also after a pod that is refused, as by a quota.
+            result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
+        } else if result.writes.isEmpty {
+            let pods = claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] }
+            let hashes = (pods + [set.status.currentRevision]).map { String($0.dropFirst(set.metadata.name.count + 1)) }
+            result.writes = history.cleanUp(limit: set.spec.revisionHistoryLimit, inUse: Set(hashes))
+        }
+        if let moment = pods.nextAvailability { result.requeue(at: moment) }
+        return result
+    }
+}

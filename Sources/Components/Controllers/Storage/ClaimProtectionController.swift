@@ -1,0 +1,41 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Lets a deleted claim go once no pod that is bound to a node uses it.
+package struct ClaimProtectionController: Controller {
+    package static let name = "pvc-protection-controller"
+    static let finalizer = "kubernetes.io/pvc-protection"
+
+    static let byClaim = ObjectIndex("claim") { message in
+        guard message.schema == CoreV1.Pod.schema else { return [] }
+        let pod = CoreV1.Pod(underlying: message)
+        return Self.claims(of: pod).map { "\(pod.metadata.namespace)/\($0)" }
+    }
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<ObjectKey>] {
+        [
+            .objects(CoreV1.PersistentVolumeClaim.self),
+            Watch(CoreV1.Pod.resource, indexes: [Self.byClaim]) { change, _ in
+                let pods = [change.old, change.new].compactMap { $0 }.map { CoreV1.Pod(underlying: $0) }
+                let names = Set(pods.flatMap(Self.claims))
+                return names.sorted().map { ObjectKey(namespace: change.metadata.namespace, name: $0) }
+            },
+        ]
+    }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
+        return .protecting(claim, by: Self.finalizer) {
+            world.list(CoreV1.Pod.self, by: Self.byClaim, "\(key.namespace)/\(key.name)")
+                .contains { !$0.spec.nodeName.isEmpty }
+        }
+    }
+
+    static func claims(of pod: CoreV1.Pod) -> [String] { pod.spec.volumes.compactMap(pod.claimName(of:)) }
+}

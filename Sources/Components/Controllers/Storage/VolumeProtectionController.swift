@@ -1,0 +1,21 @@
+package import ControllerRuntime
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Lets a deleted volume go once no claim is bound to it.
+package struct VolumeProtectionController: Controller {
+    package static let name = "pv-protection-controller"
+    static let finalizer = "kubernetes.io/pv-protection"
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<ObjectKey>] { [.objects(CoreV1.PersistentVolume.self)] }
+
+    package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
+        guard let volume = world.get(CoreV1.PersistentVolume.self, key) else { return Reconciliation() }
+        return .protecting(volume, by: Self.finalizer) { volume.status.phase == "Bound" }
+    }
+}

@@ -1,0 +1,83 @@
+package import ControllerRuntime
+package import Core
+package import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Gives claims their persistent volumes, and says of both how they stand.
+///
+/// The volume's `claimRef` is written first, the claim's `volumeName` second; whatever comes between, the next look at
+/// either finishes what was begun.
+package struct VolumeBinderController: Controller {
+    package static let name = "persistentvolume-controller"
+
+    /// Makes the controller.
+    package init() {}
+
+    package var watches: [Watch<Key>] {
+        [
+            Watch(CoreV1.PersistentVolumeClaim.resource) { change, world in
+                let key = ObjectKey(change.metadata)
+                var work: [Key] = [.claim(key)]
+                // A claim that changed or went matters to its volume.
+                for object in [change.old, change.new].compactMap({ $0 }) {
+                    let name = CoreV1.PersistentVolumeClaim(underlying: object).spec.volumeName
+                    if !name.isEmpty { work.append(.volume(ObjectKey(name: name))) }
+                }
+                return work
+            },
+            Watch(CoreV1.PersistentVolume.resource) { change, world in
+                var work: [Key] = [.volume(ObjectKey(name: change.metadata.name))]
+                for claim in world.list(CoreV1.PersistentVolumeClaim.self) {
+                    let isWaiting = claim.spec.volumeName.isEmpty || claim.status.phase != "Bound"
+                    let isConcerned = isWaiting || claim.spec.volumeName == change.metadata.name
+                    if isConcerned { work.append(.claim(ObjectKey(claim.metadata))) }
+                }
+                return work
+            },
+            Watch(StorageV1.StorageClass.resource) { change, world in
+                world.list(CoreV1.PersistentVolumeClaim.self).filter {
+                    $0.spec.storageClassName ?? change.metadata.name == change.metadata.name
+                }
+                .map { .claim(ObjectKey($0.metadata)) }
+            },
+            Watch(CoreV1.Node.resource) { _, _ in [] },
+        ]
+    }
+
+    package func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation {
+        switch key {
+        case .claim(let key):
+            guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key) else { return Reconciliation() }
+            return ClaimBinding(claim: claim).reconcile(world)
+        case .volume(let key):
+            guard let volume = world.get(CoreV1.PersistentVolume.self, key) else { return Reconciliation() }
+            return VolumeRelease(volume: volume, now: now).reconcile(world)
+        }
+    }
+}
+
+extension VolumeBinderController {
+    /// A claim or a volume that is to be looked at. Claims come first.
+    package enum Key: Hashable, Comparable, Sendable {
+        case claim(ObjectKey)
+        case volume(ObjectKey)
+
+        package static func < (left: Key, right: Key) -> Bool {
+            switch (left, right) {
+            case (.claim(let left), .claim(let right)), (.volume(let left), .volume(let right)): left < right
+            case (.claim, .volume): true
+            case (.volume, .claim): false
+            }
+        }
+    }
+}
+
+extension VolumeBinderController.Key: ResourceKey {
+    package var subject: (resource: GroupVersionResource, key: ObjectKey)? {
+        switch self {
+        case .claim(let key): (CoreV1.PersistentVolumeClaim.resource, key)
+        case .volume(let key): (CoreV1.PersistentVolume.resource, key)
+        }
+    }
+}

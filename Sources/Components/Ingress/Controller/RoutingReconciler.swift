@@ -1,0 +1,213 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Wire
+
+/// The one writer of the routing table, and of the statuses and events of Ingresses and Gateways. Each pass translates
+/// all of them, and writes what differs.
+struct RoutingReconciler {
+    /// Changes that come within this time are one pass, and so one reload.
+    private static let gatheringTime = Duration.milliseconds(100)
+    private static let retryInterval = Duration.seconds(2)
+    /// Events expire after an hour, and are all that tells of an Ingress's problems.
+    private static let reminderInterval = Duration.seconds(1800)
+    private static let eventsPerObjectMax = 10
+    private static let component = "ingress-controller"
+    private static let claimsScope = InformerScope(
+        CoreV1.ConfigMap.resource,
+        namespace: HostClaim.configMapKey.namespace,
+        fieldSelector: "metadata.name=\(HostClaim.configMapKey.name)"
+    )
+
+    private let ports: IngressPorts
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+    private let events: EventRecorder
+    private var gateways: GatewayCache
+    /// Nil until the claims of the former leader have been read.
+    private var memory: ClusterTranslation.Memory?
+    /// By their UIDs, the Ingresses that are ours, with the problems that were last recorded.
+    private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
+    private var hasFailed = false
+
+    init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        (self.ports, self.gateways, self.client, self.clock, self.logger) = (ports, gateways, client, clock, logger)
+        self.events = EventRecorder(client: client, component: Self.component, clock: clock, logger: logger)
+    }
+
+    /// Runs until cancelled.
+    mutating func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let wakeup = WakeupSignal()
+        self.watch(informers, signalling: wakeup)
+        try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
+            group.addTask { await events.run() }
+            try await informers.run(repeating: {
+                self.hasFailed = false
+                await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
+                await wakeup.wait(atMost: self.hasFailed ? Self.retryInterval : Self.reminderInterval, on: self.clock)
+                try await self.clock.sleep(for: Self.gatheringTime)
+            })
+        }
+    }
+
+    private func watch(_ informers: SharedInformers, signalling wakeup: WakeupSignal) {
+        for resource in [NetworkingV1.Ingress.resource, NetworkingV1.IngressClass.resource]
+            + self.gateways.resources.values
+        {
+            informers.onChange(InformerScope(resource)) { _ in wakeup.signal() }
+        }
+        informers.onChange(Self.claimsScope) { _ in wakeup.signal() }
+        informers.watch(CoreV1.Namespace.self, signalling: wakeup) { $1.metadata.labels = $0.metadata.labels }
+        informers.watch(CoreV1.Service.self, signalling: wakeup) {
+            ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
+        }
+        informers.watch(CoreV1.Secret.self, signalling: wakeup) { secret, kept in
+            let isPart =
+                secret.metadata.namespace == PublishedTable.namespace
+                && PublishedTable.names.contains(secret.metadata.name)
+            kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
+        }
+        informers.watch(CoreV1.Node.self, signalling: wakeup) { node, kept in
+            (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
+            kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
+                CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
+            }
+        }
+    }
+
+    /// One write that fails keeps no other from being made.
+    private mutating func attempt(_ body: (inout Self) async throws -> Void) async {
+        do {
+            try await body(&self)
+        } catch {
+            self.hasFailed = true
+            let status = error as? StatusError
+            let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
+            self.logger.log(
+                level: isRace ? .debug : .warning,
+                "failed to reconcile",
+                metadata: [LogKey.error: "\(error)"]
+            )
+        }
+    }
+
+    private mutating func pass(_ world: World) async throws {
+        let documents = try await self.gateways.read(world, client: self.client)
+        let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
+        let translation = try await offloaded {
+            ClusterTranslation(world: world, documents: .init(documents), ports: ports, memory: memory, now: now)
+        }
+        self.memory = translation.memory
+        // The claims go first, so that the next leader knows the owner of every host that has been served.
+        await self.attempt { try await $0.record(translation.memory.claims, in: world) }
+        try await self.publish(translation.table, in: world)
+        for update in translation.statuses { await self.attempt { try await $0.write(update) } }
+        let ingresses = world.list(NetworkingV1.Ingress.self)
+        let uids = Set(ingresses.map(\.metadata.uid))
+        self.reported = self.reported.filter { uids.contains($0.key) }
+        let (problems, addresses) = (translation.problems, translation.addresses)
+        for ingress in ingresses {
+            await self.attempt {
+                try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
+            }
+        }
+    }
+
+    /// The memory of the last pass, or for the first one the recorded claims, read past the cache.
+    private func recall() async throws -> ClusterTranslation.Memory {
+        if let memory = self.memory { return memory }
+        let key = HostClaim.configMapKey
+        do {
+            let found = try await self.client.get(CoreV1.ConfigMap.self, namespace: key.namespace, name: key.name)
+            return ClusterTranslation.Memory(claims: HostClaim.all(in: found))
+        } catch let error as StatusError where error.isNotFound {
+            return ClusterTranslation.Memory()
+        }
+    }
+
+    private func record(_ claims: [HostClaim], in world: World) async throws {
+        var configMap = HostClaim.configMap(for: claims)
+        guard let old = world[Self.claimsScope][HostClaim.configMapKey].map(CoreV1.ConfigMap.init(underlying:)) else {
+            return try await self.create(configMap)
+        }
+        guard old.data != configMap.data else { return }
+        configMap.metadata.resourceVersion = old.metadata.resourceVersion
+        try await self.client.update(configMap)
+    }
+
+    /// Creates an object by server-side apply, because RBAC can limit that to certain names, and a POST it cannot.
+    private func create<T: TypedMessage>(_ object: T) async throws {
+        var options = WriteOptions()
+        options.fieldManager = Self.component
+        let (namespace, name) = (object.objectMeta.namespace, object.objectMeta.name)
+        _ = try await self.client.patch(
+            T.self,
+            namespace: namespace,
+            name: name,
+            patchType: .apply,
+            bytes: object.json(),
+            options: options
+        )
+    }
+
+    private func write(_ update: GatewayTranslation.Update) async throws {
+        let document = update.document
+        try await self.gateways.write(status: update.status, of: document, client: self.client)
+        let reference = CoreV1.ObjectReference {
+            ($0.apiVersion, $0.kind) = (document.json["apiVersion"]?.string ?? "", document.kind.rawValue)
+            ($0.namespace, $0.name, $0.uid) = (document.key.namespace, document.key.name, document.metadata.uid)
+        }
+        for problem in update.warnings.prefix(Self.eventsPerObjectMax) {
+            self.events.record(reference, .warning, reason: problem.reason, message: problem.message)
+        }
+    }
+
+    private func publish(_ table: RoutingTable, in world: World) async throws {
+        let secrets = try await offloaded { try PublishedTable.secrets(for: table) }
+        for var secret in secrets.reversed() {
+            if let old = world.get(CoreV1.Secret.self, ObjectKey(secret.metadata)) {
+                guard old.data != secret.data else { continue }
+                secret.metadata.resourceVersion = old.metadata.resourceVersion
+                try await self.client.update(secret)
+            } else {
+                try await self.create(secret)
+            }
+        }
+        for name in PublishedTable.names.dropFirst(secrets.count)
+        where world.get(CoreV1.Secret.self, ObjectKey(namespace: PublishedTable.namespace, name: name)) != nil {
+            try await self.client.delete(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: name)
+        }
+    }
+
+    /// - Parameter problems: nil for an Ingress of another class.
+    private mutating func report(_ problems: [FieldProblem]?, of ingress: NetworkingV1.Ingress, addresses: [String])
+        async throws
+    {
+        let (uid, now) = (ingress.metadata.uid, self.clock.steady())
+        let last = self.reported[uid]
+        var updated = ingress
+        guard let problems else {
+            // It has left our class. Another controller's addresses are not ours to remove.
+            if last != nil, ingress.status.loadBalancer.ingress.map(\.ip) == addresses {
+                updated.status.loadBalancer.ingress = []
+                try await self.client.updateStatus(updated)
+            }
+            return self.reported[uid] = nil
+        }
+        if last.map({ $0.problems != problems || now - $0.time >= Self.reminderInterval }) ?? true {
+            for problem in problems.prefix(Self.eventsPerObjectMax) {
+                self.events.record(ingress, .warning, reason: problem.reason, message: problem.message)
+            }
+            self.reported[uid] = (problems, now)
+        }
+        guard ingress.status.loadBalancer.ingress.map(\.ip) != addresses else { return }
+        updated.status.loadBalancer.ingress = addresses.map { address in
+            NetworkingV1.IngressLoadBalancerIngress { $0.ip = address }
+        }
+        try await self.client.updateStatus(updated)
+    }
+}

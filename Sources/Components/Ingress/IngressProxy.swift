@@ -1,0 +1,149 @@
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Linux
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// The ingress controller's part on every node: it runs HAProxy while the node is chosen to serve ingress and the
+/// published routing table has a port.
+///
+/// Until then it only watches, and has no timer.
+package struct IngressProxy: Sendable {
+    /// The interval at which HAProxy is looked after, and what has failed is tried again.
+    private static let checkInterval = Duration.seconds(2)
+
+    private let nodeName: String
+    private let process: HAProxyProcess
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+
+    /// - Parameter client: may watch EndpointSlices and the RoleBinding `IngressNames.proxyRole`, and write events.
+    package init(
+        nodeName: String,
+        process: HAProxyProcess,
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.nodeName = nodeName
+        self.process = process
+        self.client = client
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// Runs until cancelled; HAProxy goes on after that.
+    package func run(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.proxyRole)
+        let bindings = try informers.informer(
+            RBACV1.RoleBinding.self,
+            namespace: key.namespace,
+            fieldSelector: "metadata.name=\(key.name)"
+        )
+        // The binding that gives a node the keys also tells it to serve, so that the two cannot disagree.
+        let wakeup = WakeupSignal()
+        let isChosen = Mutex<Bool?>(nil)
+        bindings.onChange { _, new in
+            // A binding that somebody has deleted is about to be restored.
+            guard let new else { return }
+            let names = ["system:nodes", "system:node:\(self.nodeName)"]
+            isChosen.withLock { $0 = new.subjects.contains { names.contains($0.name) } }
+            wakeup.signal()
+        }
+        let phase: @Sendable () -> Bool? = { isChosen.withLock { $0 } }
+        try await informers.run(wakeup: wakeup, phase: phase) { isChosen in
+            guard let isChosen else { return }
+            guard isChosen else { return try await self.process.stop() }
+            try await self.follow(seed: seed)
+        }
+    }
+
+    /// Runs HAProxy whenever the published table has a port.
+    private func follow(seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let head = try informers.tableHead()
+        let (phaseWakeup, wakeup) = (WakeupSignal(), WakeupSignal())
+        head.onChange { _, new in
+            // A head that somebody has deleted is about to be published again.
+            guard new != nil else { return }
+            phaseWakeup.signal()
+            wakeup.signal()
+        }
+        let isWanted: @Sendable () -> Bool = { head.get(PublishedTable.head)?.data.isEmpty == false }
+        try await informers.run(wakeup: phaseWakeup, phase: isWanted) { isWanted in
+            guard isWanted else { return try await self.process.stop() }
+            let (client, clock) = (self.client, self.clock)
+            let events = EventRecorder(
+                client: client,
+                component: "ingress-proxy",
+                host: self.nodeName,
+                clock: clock,
+                logger: self.logger
+            )
+            let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                group.addTask { await events.run() }
+                try await self.serve(head, informers: slices, wakeup: wakeup, events: events)
+            }
+        }
+    }
+
+    private func serve(
+        _ head: Informer<CoreV1.Secret>,
+        informers: SharedInformers,
+        wakeup: WakeupSignal,
+        events: EventRecorder
+    ) async throws {
+        let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [.slicesByService])
+        slices.onChange { _, _ in wakeup.signal() }
+        var driver = HAProxyDriver(process: self.process, clock: self.clock)
+        var published: (version: String, table: RoutingTable)?
+        var reported: [String] = []
+        try await informers.run(repeating: {
+            var problems: [String] = []
+            if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
+                do {
+                    let table = try await PublishedTable.read(head: secret) {
+                        try await self.client.get(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: $0)
+                    }
+                    published = (secret.metadata.resourceVersion, table)
+                } catch {
+                    self.logger.warning("failed to read the routing table", metadata: [LogKey.error: "\(error)"])
+                }
+            }
+            do {
+                if let table = published?.table {
+                    let local = Set(try HostLinks().addresses.compactMap { IPAddress($0) })
+                    // Each Service's slices are read once in a pass, however many of its ports are used.
+                    let cache = Mutex<[String: [String: [EndpointGroup]]]>([:])
+                    try await driver.apply(table, localAddresses: local) { service in
+                        let key = "\(service.namespace)/\(service.name)"
+                        return cache.withLock { cache in
+                            let ports = cache[key] ?? EndpointGroup.byPort(in: slices.list(by: .slicesByService, key))
+                            cache[key] = ports
+                            return ports[service.port] ?? []
+                        }
+                    }
+                }
+            } catch {
+                try Task.checkCancellation()
+                problems.append("\(error)")
+            }
+            problems += driver.omissions
+            for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
+            reported = problems
+            await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
+        })
+    }
+
+    private func report(_ problem: String, to events: EventRecorder) {
+        self.logger.warning("failed to serve all routes", metadata: [LogKey.error: "\(problem)"])
+        // As the kubelet names its Node.
+        let node = CoreV1.ObjectReference(node: self.nodeName)
+        events.record(node, .warning, reason: "FailedToServeIngress", message: problem)
+    }
+}

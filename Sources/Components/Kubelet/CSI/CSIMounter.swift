@@ -1,0 +1,292 @@
+internal import Core
+internal import Documents
+internal import Identity
+internal import KubernetesAPI
+internal import Linux
+internal import Wire
+
+/// Mounts and unmounts the volumes that CSI drivers manage. Every function may be repeated.
+struct CSIMounter: Sendable {
+    let drivers: CSIDrivers
+    let cluster: any PodCluster
+    let system: any SystemCalls
+    let nodeName: String
+    /// The kubelet's.
+    let root: String
+    /// One at a time for each volume: it is not unstaged while another pod is about to get it.
+    let lock = KeyedLock()
+
+    // MARK: Mounting
+
+    /// Gives out a token of the pod's service account.
+    typealias TokenSource = (CoreV1.ServiceAccountTokenProjection) async throws -> PayloadBuilder.Token
+
+    /// A volume's host path: a directory, or a device for a block volume.
+    struct Place: Sendable {
+        var path: String
+        /// The driver wants to be asked again from time to time, to bring the volume up to date.
+        var isRepublished: Bool
+    }
+
+    /// Mounts a volume for a pod.
+    func mount(_ volume: CSIVolume, for pod: CoreV1.Pod, tokens: TokenSource) async throws -> Place {
+        let paths = CSIPaths(root: self.root)
+        let target = paths.target(volume, pod: pod.metadata.uid)
+        // There until the files are the group's: after a failure or a crash on the way, the setup is repeated.
+        let unfinished = "\(paths.directory(volume, pod: pod.metadata.uid))/ownership-pending"
+        let system = self.system
+        let isMounted = try await FileThreads.run {
+            try system.mountTable().entries.contains { $0.target == target } && !Files.exists(unfinished)
+        }
+        let description = try await self.cluster.csiDriver(volume.driver)
+        let place = Place(path: target, isRepublished: description?.spec.requiresRepublish ?? false)
+        guard !isMounted || place.isRepublished else { return place }
+        let driver = try self.drivers.driver(volume.driver)
+        try Self.check(volume, description)
+        let podAttributes = try await Self.attributes(of: volume, for: pod, description, tokens)
+        let context = try await self.publishContext(volume, description)
+        return try await self.lock.with("\(volume.driver)/\(volume.handle)") {
+            let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
+            let record = CSIRecord(
+                driver: volume.driver,
+                handle: volume.handle,
+                target: target,
+                staging: staging,
+                attachment: Self.isAttached(volume, description) ? volume.attachment(node: self.nodeName) : ""
+            )
+            try await FileThreads.run {
+                let uid = pod.metadata.uid
+                let own = try ConfinedDirectory(creating: paths.directory(ofPod: uid), mode: 0o750)
+                try record.write(in: own.makeDirectory(paths.directory(volume, pod: uid), mode: 0o750))
+                let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
+                // A block volume's target is for the driver to make: a file that the device is mounted on.
+                if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
+                if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
+            }
+            let group = self.group(of: volume, for: pod, description)
+            let changesOwnership = group != nil && !isMounted && !volume.isBlock && !driver.can(.volumeMountGroup)
+            if changesOwnership { try await FileThreads.run { try Files.write([], to: unfinished) } }
+            if !staging.isEmpty, !isMounted {
+                try await self.stage(volume, at: staging, on: driver, context: context, group: group)
+            }
+            try await self.publish(
+                volume,
+                attributes: podAttributes,
+                to: target,
+                from: staging,
+                driver: driver,
+                context: context,
+                group: group
+            )
+            if let group, changesOwnership {
+                let ownership = VolumeOwnership(
+                    group: UInt32(clamping: group),
+                    isReadOnly: volume.isReadOnly,
+                    onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == "OnRootMismatch"
+                )
+                try await FileThreads.run {
+                    try ownership.apply(to: target)
+                    try Files.remove(unfinished)
+                }
+            }
+            return place
+        }
+    }
+
+    /// The volume context for the driver: the volume's attributes and, if the driver asks for it, pod information.
+    private static func attributes(
+        of volume: CSIVolume,
+        for pod: CoreV1.Pod,
+        _ description: StorageV1.CSIDriver?,
+        _ tokens: TokenSource
+    ) async throws -> [String: String] {
+        var attributes = volume.attributes
+        guard let spec = description?.spec else { return attributes }
+        if spec.podInfoOnMount ?? false {
+            attributes.merge(CSIVolume.podInformation(pod, isEphemeral: volume.isEphemeral)) { _, own in own }
+        }
+        guard !spec.tokenRequests.isEmpty else { return attributes }
+        var byAudience: JSONObject = [:]
+        for request in spec.tokenRequests.sorted(by: { $0.audience < $1.audience }) {
+            let token = try await tokens(
+                CoreV1.ServiceAccountTokenProjection {
+                    $0.audience = request.audience
+                    $0.expirationSeconds = request.expirationSeconds
+                }
+            )
+            let expiration = TimeText.encode(seconds: token.expiration.seconds)
+            byAudience[request.audience] = ["token": .string(token.text), "expirationTimestamp": .string(expiration)]
+        }
+        attributes["csi.storage.k8s.io/serviceAccount.tokens"] = JSONValue.object(byAudience).text
+        return attributes
+    }
+
+    private static func check(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) throws(OperationError) {
+        let given = description?.spec.volumeLifecycleModes ?? []
+        let modes = given.isEmpty ? ["Persistent"] : given
+        let wanted = volume.isEphemeral ? "Ephemeral" : "Persistent"
+        guard !modes.contains(wanted) else { return }
+        let list = modes.map { "\"\($0)\"" }.joined(separator: " ")
+        throw OperationError(
+            "volume mode \"\(wanted)\" not supported by driver \(volume.driver) (only supports [\(list)])"
+        )
+    }
+
+    /// True if the volume must first be attached to the node (`attachRequired`).
+    private static func isAttached(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) -> Bool {
+        !volume.isEphemeral && description?.spec.attachRequired ?? true
+    }
+
+    /// The publish context that the driver's controller returned on attaching the volume to this node; empty if the
+    /// driver does not attach.
+    private func publishContext(
+        _ volume: CSIVolume,
+        _ description: StorageV1.CSIDriver?
+    ) async throws -> [String: String] {
+        guard Self.isAttached(volume, description) else { return [:] }
+        let name = volume.attachment(node: self.nodeName)
+        guard let attachment = try await self.cluster.volumeAttachment(name) else {
+            throw OperationError("volume attachment \(name) of volume \(volume.handle) does not exist yet")
+        }
+        guard attachment.status.attached else {
+            let message = attachment.status.attachError?.message ?? "volume \(volume.handle) is not attached yet"
+            throw OperationError(message)
+        }
+        return attachment.status.attachmentMetadata
+    }
+
+    private func stage(
+        _ volume: CSIVolume,
+        at path: String,
+        on driver: CSIDrivers.Driver,
+        context: [String: String],
+        group: Int64?
+    ) async throws {
+        let secrets = try await self.secrets(volume.stageSecret)
+        try await driver.client.stage(
+            CSI.NodeStageVolumeRequest {
+                $0.volumeId = volume.handle
+                $0.publishContext = context
+                $0.stagingTargetPath = path
+                $0.volumeCapability = volume.capability(of: driver, group: group)
+                $0.secrets = secrets
+                $0.volumeContext = volume.attributes
+            }
+        )
+    }
+
+    private func publish(
+        _ volume: CSIVolume,
+        attributes: [String: String],
+        to target: String,
+        from staging: String,
+        driver: CSIDrivers.Driver,
+        context: [String: String],
+        group: Int64?
+    ) async throws {
+        let secrets = try await self.secrets(volume.publishSecret)
+        try await driver.client.publish(
+            CSI.NodePublishVolumeRequest {
+                $0.volumeId = volume.handle
+                $0.publishContext = context
+                $0.stagingTargetPath = staging
+                $0.targetPath = target
+                $0.volumeCapability = volume.capability(of: driver, group: group)
+                $0.readonly = volume.isReadOnly
+                $0.secrets = secrets
+                $0.volumeContext = attributes
+            }
+        )
+    }
+
+    func secrets(_ name: CSIVolume.SecretName?) async throws -> [String: String] {
+        guard let name else { return [:] }
+        guard let secret = try await self.cluster.secret(name.name, namespace: name.namespace) else {
+            throw OperationError("secret \"\(name.name)\" of namespace \"\(name.namespace)\" not found")
+        }
+        return secret.data.mapValues { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// The group that the volume's files are to belong to; nil when they are left as they are.
+    private func group(
+        of volume: CSIVolume,
+        for pod: CoreV1.Pod,
+        _ description: StorageV1.CSIDriver?
+    ) -> Int64? {
+        guard let group = pod.spec.securityContext?.fsGroup, !volume.isReadOnly else { return nil }
+        switch description?.spec.fsGroupPolicy {
+        case "None": return nil
+        case "File": return group
+        default: return !volume.fsType.isEmpty && volume.accessModes.contains("ReadWriteOnce") ? group : nil
+        }
+    }
+
+    // MARK: Unmounting
+
+    /// Takes down all volumes of a pod, and what nobody else needs then.
+    /// - Parameter directory: the pod's.
+    func unmountAll(ofPod directory: String) async throws {
+        let found = try await FileThreads.run { CSIRecord.all(ofPod: directory) }
+        for (place, record) in found {
+            let driver = try self.drivers.driver(record.driver)
+            try await self.lock.with("\(record.driver)/\(record.handle)") {
+                try await driver.client.unpublish(volume: record.handle, at: record.target)
+                try await self.clear(record.target)
+                let root = self.root
+                let isShared = try await FileThreads.run { record.isShared(below: root) }
+                if !isShared, !record.staging.isEmpty {
+                    try await driver.client.unstage(volume: record.handle, at: record.staging)
+                    try await self.clear(record.staging)
+                }
+                // Until here the node says that it uses the volume, and whatever failed is tried again.
+                try await FileThreads.run { try Files.removeTree(place) }
+            }
+        }
+    }
+
+    /// Removes what a driver has left where it had mounted something: never anything that is still mounted there.
+    private func clear(_ path: String) async throws {
+        let system = self.system
+        try await FileThreads.run {
+            guard try system.mountTable().entries(below: path).isEmpty else {
+                throw OperationError("\(path) is still mounted")
+            }
+            if Files.kind(of: path) == .directory {
+                try Files.removeDirectory(path)
+            } else {
+                try Files.remove(path)
+            }
+        }
+    }
+}
+
+/// The paths of CSI volumes, in the kubelet's standard layout.
+struct CSIPaths: Hashable, Sendable {
+    /// The kubelet's.
+    let root: String
+
+    /// The directory of what belongs to no single pod.
+    var shared: String { "\(self.root)/plugins/kubernetes.io/csi" }
+
+    func directory(ofPod uid: String) -> String { "\(self.root)/pods/\(uid)" }
+
+    /// A volume's staging path, shared by all pods.
+    func staging(_ volume: CSIVolume) -> String {
+        if volume.isBlock { return "\(self.shared)/volumeDevices/staging/\(volume.name)" }
+        return "\(self.shared)/\(volume.driver)/\(HashName.sha256(volume.handle))/globalmount"
+    }
+
+    /// The directory of a pod's volume, which holds the record of it.
+    func directory(_ volume: CSIVolume, pod: String) -> String {
+        let kind = volume.isBlock ? "volumeDevices" : "volumes"
+        return "\(self.directory(ofPod: pod))/\(kind)/kubernetes.io~csi/\(volume.name)"
+    }
+
+    /// The target path at which the volume is published for the pod.
+    func target(_ volume: CSIVolume, pod: String) -> String {
+        if volume.isBlock {
+            return "\(self.shared)/volumeDevices/publish/\(volume.name)/\(pod)"
+        }
+        return self.directory(volume, pod: pod) + "/mount"
+    }
+}

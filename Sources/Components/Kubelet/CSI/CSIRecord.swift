@@ -1,0 +1,78 @@
+internal import Documents
+internal import Linux
+
+/// The `vol_data.json` file beside a volume, which lets any later kubelet tear it down.
+struct CSIRecord: Hashable, Sendable {
+    private static let name = "vol_data.json"
+
+    var driver: String
+    var handle: String
+    var target: String
+    /// Empty when the driver readies nothing beforehand.
+    var staging: String
+    /// The object that had the volume attached to this node; empty when nothing had to be.
+    var attachment: String
+
+    /// Blocking.
+    func write(in directory: ConfinedDirectory) throws(SyscallError) {
+        let json: JSONValue = [
+            "driverName": .string(self.driver), "volumeHandle": .string(self.handle),
+            "targetPath": .string(self.target), "stagingPath": .string(self.staging),
+            "attachmentID": .string(self.attachment),
+        ]
+        try Files.replace("\(directory.path)/\(Self.name)", with: json.encoded)
+    }
+
+    private init?(in directory: String) {
+        guard let bytes = try? Files.read("\(directory)/\(Self.name)"), let json = try? JSONParser.parse(bytes),
+            let driver = json["driverName"]?.string, let handle = json["volumeHandle"]?.string,
+            let target = json["targetPath"]?.string
+        else { return nil }
+        self.driver = driver
+        self.handle = handle
+        self.target = target
+        self.staging = json["stagingPath"]?.string ?? ""
+        self.attachment = json["attachmentID"]?.string ?? ""
+    }
+
+    init(driver: String, handle: String, target: String, staging: String, attachment: String) {
+        self.driver = driver
+        self.handle = handle
+        self.target = target
+        self.staging = staging
+        self.attachment = attachment
+    }
+
+    /// The volumes of a pod, by the directories that they are recorded in. Blocking.
+    static func all(ofPod directory: String) -> [(directory: String, record: CSIRecord)] {
+        ["volumes", "volumeDevices"].flatMap { kind -> [(directory: String, record: CSIRecord)] in
+            let parent = "\(directory)/\(kind)/kubernetes.io~csi"
+            return ((try? Files.names(in: parent)) ?? []).compactMap { name in
+                CSIRecord(in: "\(parent)/\(name)").map { ("\(parent)/\(name)", $0) }
+            }
+        }
+    }
+
+    /// The one that is mounted at a path of a pod's. Blocking.
+    static func find(at path: String, ofPod directory: String) -> CSIRecord? {
+        Self.all(ofPod: directory).first { $0.record.target == path }?.record
+    }
+
+    /// The volumes of all pods. Blocking.
+    private static func all(below root: String) -> [CSIRecord] {
+        ((try? Files.names(in: "\(root)/pods")) ?? []).flatMap { Self.all(ofPod: "\(root)/pods/\($0)").map(\.record) }
+    }
+
+    /// True if another pod uses the volume. Blocking.
+    func isShared(below root: String) -> Bool {
+        Self.all(below: root).contains {
+            $0.driver == self.driver && $0.handle == self.handle && $0.target != self.target
+        }
+    }
+
+    /// The attached volumes that pods have, as nodes report them: nobody may detach them meanwhile. Blocking.
+    static func inUse(below root: String) -> [String] {
+        let attached = Self.all(below: root).filter { !$0.attachment.isEmpty }
+        return Set(attached.map { "kubernetes.io/csi/\($0.driver)^\($0.handle)" }).sorted()
+    }
+}

@@ -1,0 +1,84 @@
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Transport
+internal import Wire
+
+/// Asks the API server for a certificate and waits until somebody has approved and signed it.
+struct CertificateRequester: Sendable {
+    /// The CSR's `signerName`, which determines the certificate's purpose.
+    enum Signer: String, Sendable {
+        case client = "kubernetes.io/kube-apiserver-client-kubelet"
+        case serving = "kubernetes.io/kubelet-serving"
+
+        /// The certificate's key usages. (Elliptic curve keys do no key encipherment.)
+        var usages: [String] { ["digital signature", self == .client ? "client auth" : "server auth"] }
+    }
+
+    /// The request was denied, or its signer failed it. Neither decision can be changed.
+    struct Refusal: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    let client: KubernetesClient
+    let clock: any WallClock
+
+    private static let approvalTimeout = Duration.seconds(900)
+
+    /// The certificate that a key gets, PEM.
+    /// - Parameter name: of the request; nil lets the server choose one. One that is there already is gone on with.
+    func certificate(
+        _ profile: CertificateProfile,
+        privateKeyPEM: String,
+        from signer: Signer,
+        name: String? = nil
+    ) async throws -> String {
+        let pem = try CertificateRequest.make(profile, privateKeyPEM: privateKeyPEM)
+        let request = try await self.create(pem, signer: signer, name: name)
+        let end = self.clock.now() + Self.approvalTimeout
+        var pause = Duration.milliseconds(100)
+        while self.clock.now() < end {
+            let current: CertificatesV1.CertificateSigningRequest
+            do {
+                current = try await self.client.get(name: request.metadata.name)
+            } catch is TransportError {
+                try await self.clock.sleep(for: pause)
+                continue
+            }
+            guard current.metadata.uid == request.metadata.uid else {
+                throw OperationError("csr \"\(request.metadata.name)\" changed UIDs")
+            }
+            for condition in current.status.conditions where ["Denied", "Failed"].contains(condition.type) {
+                let words = condition.type == "Denied" ? "is denied" : "failed"
+                let details = "reason: \(condition.reason), message: \(condition.message)"
+                throw Refusal(description: "certificate signing request \(words), \(details)")
+            }
+            if !current.status.certificate.isEmpty {
+                return String(decoding: current.status.certificate, as: UTF8.self)
+            }
+            try await self.clock.sleep(for: pause)
+            pause = min(pause * 2, .seconds(5))
+        }
+        throw OperationError("certificate signing request \"\(request.metadata.name)\" was not signed in time")
+    }
+
+    private func create(
+        _ pem: String,
+        signer: Signer,
+        name: String?
+    ) async throws -> CertificatesV1.CertificateSigningRequest {
+        let wanted = CertificatesV1.CertificateSigningRequest {
+            if let name { $0.metadata.name = name } else { $0.metadata.generateName = "csr-" }
+            $0.spec.request = Array(pem.utf8)
+            $0.spec.signerName = signer.rawValue
+            $0.spec.usages = signer.usages
+        }
+        do {
+            return try await self.client.create(wanted)
+        } catch let error as StatusError where error.isAlreadyExists {
+            // An earlier life of this kubelet asked for the same key.
+            return try await self.client.get(name: name ?? "")
+        }
+    }
+}

@@ -1,0 +1,317 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Wire
+
+/// All parts of a running kubelet, put together.
+final class KubeletSession: Sendable {
+    private let context: KubeletContext
+    private let tools: PodTools
+    private let pressure = NodePressureBoard()
+    private let shutdown = ShutdownBoard()
+    private let pods: PodManager
+    private let cluster: ClusterParts?
+    private let machine: MachineFacts
+    private let runtimeVersion: String
+
+    /// The components that need an API server.
+    private struct ClusterParts: Sendable {
+        var client: KubernetesClient
+        var api: APICluster
+        var informers: SharedInformers
+        var recorder: EventRecorder
+        var references: ReferenceWatcher
+        /// Keeps the kubelet's client certificate alive; nil when that is somebody else's business.
+        var credentials: CertificateManager?
+    }
+
+    init(
+        configuration: Kubelet.Configuration,
+        client: KubernetesClient?,
+        credentials: CertificateManager?,
+        cri: CRIClient,
+        node: NodeFacts,
+        machine: MachineFacts,
+        runtimeVersion: String,
+        clock: any WallClock,
+        logger: Logger
+    ) throws {
+        self.machine = machine
+        self.runtimeVersion = runtimeVersion
+        self.cluster = try client.map { client in
+            let seed = UInt64(truncatingIfNeeded: clock.now().nanosecondsSinceEpoch)
+            let informers = SharedInformers(client: client, clock: clock, seed: seed, logger: logger)
+            let recorder = EventRecorder(
+                client: client,
+                component: "kubelet",
+                host: node.name,
+                clock: clock,
+                logger: logger
+            )
+            let api = APICluster(
+                client: client,
+                recorder: recorder,
+                services: try informers.informer(CoreV1.Service.self),
+                node: try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(node.name)")
+            )
+            return ClusterParts(
+                client: client,
+                api: api,
+                informers: informers,
+                recorder: recorder,
+                references: ReferenceWatcher(client: client, clock: clock, logger: logger),
+                credentials: credentials
+            )
+        }
+        let pods: any PodCluster = self.cluster?.api ?? NoCluster()
+        var cgroups: PodCgroups?
+        if configuration.groupsPods {
+            let writer = try configuration.cgroupDriver.writer(clock: clock)
+            cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger)
+        }
+        self.context = KubeletContext(
+            cri: cri,
+            configuration: configuration,
+            node: node,
+            system: LinuxSystemCalls(),
+            clock: clock,
+            logger: logger
+        )
+        self.tools = PodTools(
+            context: self.context,
+            cluster: pods,
+            resources: try ResourceManager(configuration, logger: logger),
+            claims: try ClaimManager.make(self.context, client: client),
+            csi: CSIMounter(
+                drivers: CSIDrivers(root: configuration.rootDirectory, clock: clock, logger: logger) {
+                    [client] name, info in
+                    guard let client else { return }
+                    try await CSINodeRecorder(client: client, nodeName: node.name, clock: clock).record(name, info)
+                },
+                cluster: pods,
+                system: LinuxSystemCalls(),
+                nodeName: node.name,
+                root: configuration.rootDirectory
+            ),
+            cgroups: cgroups,
+            users: UserNamespaces(configuration)
+        )
+        let admission = PodAdmission(
+            context: self.context,
+            cluster: pods,
+            pressure: self.pressure,
+            shutdown: self.shutdown,
+            sysctls: try SysctlAllowList(unsafe: configuration.allowedUnsafeSysctls),
+            resources: self.tools.resources
+        )
+        self.pods = PodManager(tools: self.tools, admission: admission, references: self.cluster?.references)
+    }
+
+    func run() async throws {
+        try await self.tools.cgroups?.start()
+        let server = try self.makeServer()
+        let port = try await server?.bind() ?? 0
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("pods") { await self.pods.run() }
+            group.addPart("runtime watcher") {
+                await RuntimeWatcher(
+                    cri: self.context.cri,
+                    pods: self.pods,
+                    clock: self.context.clock,
+                    logger: self.context.logger
+                ).run()
+            }
+            group.addPart("log rotation") { await LogRotator(context: self.context).run() }
+            group.addPart("container collection") {
+                await ContainerCollector(context: self.context, pods: self.pods).run()
+            }
+            group.addPart("volume expansion") {
+                await VolumeExpander(
+                    context: self.context,
+                    cluster: self.tools.cluster,
+                    csi: self.tools.csi,
+                    pods: self.pods
+                ).run()
+            }
+            if let cgroups = self.tools.cgroups {
+                let enforcer = NodeEnforcer(
+                    configuration: self.context.configuration,
+                    cgroups: cgroups,
+                    clock: self.context.clock
+                ) {
+                    self.cluster?.recorder.record(self.context.node.reference, $0, reason: $1, message: $2)
+                }
+                // The only one that is done some day.
+                group.addTask { try await enforcer.run() }
+            }
+            self.guardNode(in: &group)
+            self.serveResources(in: &group)
+            if let server { group.addPart("server") { try await server.run() } }
+            if let health = try HealthServer(self.context.configuration, logger: self.context.logger) {
+                group.addPart("health server") { try await health.run() }
+            }
+            if let path = self.context.configuration.podManifestPath {
+                let source = StaticPodSource(
+                    path: path,
+                    context: self.context,
+                    pods: self.pods,
+                    client: self.cluster?.client,
+                    cluster: self.cluster?.api
+                )
+                // Known before anything is taken for an orphan.
+                var complaints: Set<String> = []
+                await source.scan(&complaints)
+                group.addPart("static pods") { await source.run() }
+            }
+            if let cluster = self.cluster { try self.connect(cluster, port: port, in: &group) }
+            if self.cluster == nil {
+                group.addPart("orphan cleaner") { await OrphanCleaner(tools: self.tools, pods: self.pods).run() }
+            }
+            // Not `waitForAll`, which tells of a part that failed only once all others have ended, too.
+            for try await _ in group {}
+        }
+    }
+
+    private func makeServer() throws -> KubeletServing? {
+        let provider = StatsProvider(context: self.context, csi: self.tools.csi, counters: self.tools.counters)
+        let client = self.cluster?.client
+        return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
+    }
+
+    /// Starts image garbage collection, eviction and graceful node shutdown.
+    private func guardNode(in group: inout ThrowingTaskGroup<Void, any Error>) {
+        let images = ImageCollector(context: self.context)
+        group.addPart("image collection") { await images.run() }
+        let eviction = EvictionManager(
+            context: self.context,
+            pressure: self.pressure,
+            pods: self.pods,
+            images: images,
+            recorder: self.cluster?.recorder
+        )
+        group.addPart("eviction") { await eviction.run() }
+        if let delay = self.shutdownDelay {
+            let source = LogindSource(delay: delay, logger: self.context.logger)
+            group.addPart("shutdown manager") {
+                await ShutdownManager(
+                    context: self.context,
+                    shutdown: self.shutdown,
+                    statusWakeup: self.tools.statusWakeup,
+                    pods: self.pods,
+                    source: source
+                ).run()
+            }
+        }
+    }
+
+    /// Starts what gives out devices and CPUs.
+    private func serveResources(in group: inout ThrowingTaskGroup<Void, any Error>) {
+        guard let resources = self.tools.resources else { return }
+        group.addPart("device manager") { try await resources.devices.run() }
+        let registry = PluginRegistry(
+            directory: "\(self.context.configuration.rootDirectory)/plugins_registry",
+            handlers: [resources.devices.handler, self.tools.csi?.drivers.handler, self.tools.claims?.drivers.handler]
+                .compactMap(\.self),
+            clock: self.context.clock,
+            logger: self.context.logger
+        )
+        group.addPart("plugin registry") { await registry.run() }
+        if let drivers = self.tools.csi?.drivers {
+            group.addPart("CSINode sync") { await drivers.keepAnnounced() }
+        }
+        guard let cpus = resources.cpus else { return }
+        group.addPart("CPU reconciler") {
+            await CPUReconciler(context: self.context, pods: self.pods, cpus: cpus).run()
+        }
+    }
+
+    /// The time for which node shutdown is inhibited; nil if it is not.
+    private var shutdownDelay: Duration? {
+        let periods = self.context.configuration.shutdownPeriods
+        return periods.isEmpty ? nil : periods.reduce(.zero) { $0 + $1.duration }
+    }
+
+    /// Starts everything that talks to the API server.
+    private func connect(
+        _ cluster: ClusterParts,
+        port: Int,
+        in group: inout ThrowingTaskGroup<Void, any Error>
+    ) throws {
+        let name = self.context.node.name
+        let podInformer = try cluster.informers.informer(
+            CoreV1.Pod.self,
+            fieldSelector: "spec.nodeName=\(name)"
+        )
+        podInformer.onChange { old, new in self.podChanged(old, new) }
+        let lease = NodeLease(
+            client: cluster.client,
+            nodeName: name,
+            clock: self.context.clock,
+            logger: self.context.logger
+        )
+        let reporter = NodeReporter(
+            client: cluster.client,
+            informer: cluster.api.nodeInformer,
+            context: self.context,
+            pressure: self.pressure,
+            shutdown: self.shutdown,
+            statusWakeup: self.tools.statusWakeup,
+            resources: self.tools.resources,
+            machine: self.machine,
+            runtimeVersion: self.runtimeVersion,
+            recorder: cluster.recorder,
+            lease: lease,
+            port: port
+        )
+        // Who calls the node silent is answered at once.
+        cluster.api.nodeInformer.onChange { [statusWakeup = self.tools.statusWakeup] _, node in
+            if node?.status.conditions.contains(where: { $0.status == "Unknown" }) ?? false { statusWakeup.signal() }
+        }
+        if let credentials = cluster.credentials {
+            group.addPart("certificate manager") { await credentials.run() }
+        }
+        if let drivers = self.tools.claims?.drivers {
+            group.addPart("ResourceSlice cleaner") {
+                await drivers.run { driver in
+                    let fields = "spec.nodeName=\(name)" + (driver.isEmpty ? "" : ",spec.driver=\(driver)")
+                    let (slices, selection) = (
+                        ResourceV1beta1.ResourceSlice.resource, ListOptions(fieldSelector: fields)
+                    )
+                    try await cluster.client.deleteCollection(slices, namespace: nil, selection: selection)
+                }
+            }
+        }
+        group.addPart("event recorder") { await cluster.recorder.run() }
+        group.addPart("reference watcher") {
+            await cluster.references.run { self.pods.referencesChanged(uids: $0) }
+        }
+        group.addPart("clock watcher") {
+            await self.context.clockWatcher.run {
+                self.pods.referencesChanged(uids: Set(self.pods.pods.map(\.metadata.uid)))
+            }
+        }
+        group.addPart("node status and lease") {
+            await reporter.register()
+            await withDiscardingTaskGroup { group in
+                group.addTask { await reporter.run() }
+                // On threads of its own: whatever else the process is busy with, the node is not taken for dead.
+                group.addTask(priority: .high) { await lease.run() }
+            }
+        }
+        group.addPart("informers") { try await cluster.informers.run() }
+        group.addPart("orphan cleaner") {
+            await cluster.informers.waitForSync()
+            await OrphanCleaner(tools: self.tools, pods: self.pods).run()
+        }
+    }
+
+    private func podChanged(_ old: CoreV1.Pod?, _ new: CoreV1.Pod?) {
+        if let old, old.metadata.uid != new?.metadata.uid, !old.isMirror {
+            self.pods.remove(uid: old.metadata.uid)
+        }
+        guard let new else { return }
+        if new.isMirror { self.pods.mirrorChanged(new) } else { self.pods.update(new) }
+    }
+}

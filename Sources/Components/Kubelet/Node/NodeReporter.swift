@@ -1,0 +1,174 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Wire
+
+/// Registers the node and keeps its status up to date: at once when it changes, every five minutes when it does not.
+struct NodeReporter: Sendable {
+    let client: KubernetesClient
+    let informer: Informer<CoreV1.Node>
+    let context: KubeletContext
+    let pressure: NodePressureBoard
+    let shutdown: ShutdownBoard
+    let statusWakeup: WakeupSignal
+    let resources: ResourceManager?
+    let machine: MachineFacts
+    let runtimeVersion: String
+    let recorder: EventRecorder
+    let lease: NodeLease
+    /// The port of the kubelet's server; 0 for none.
+    let port: Int
+
+    private static let checkInterval = Duration.seconds(10)
+    private static let reportInterval = Duration.seconds(300)
+
+    private var configuration: Kubelet.Configuration { self.context.configuration }
+
+    /// Makes the node's object, or takes the one there is; where it is not to make one, waits for it. Tries until it
+    /// succeeds or the task is cancelled.
+    func register() async {
+        var delay = Duration.milliseconds(100)
+        while !Task.isCancelled {
+            do {
+                try await self.report(self.builder(), isForced: true, isRegistration: true)
+                return
+            } catch {
+                self.context.logger.debug("failed to register node", metadata: [LogKey.error: "\(error)"])
+                try? await self.context.clock.sleep(for: delay)
+                delay = min(delay * 2, .seconds(7))
+            }
+        }
+    }
+
+    /// Reports until cancelled.
+    func run() async {
+        var lastReport = self.context.clock.steady()
+        // After a write or a failure the cache may lag, so the next check asks the API server.
+        var trustsCache = false
+        while !Task.isCancelled {
+            // Changes are noticed sooner while the runtime is not ready: pods wait for it.
+            await self.statusWakeup.wait(orTickEvery: Self.checkInterval, on: self.context.clock)
+            guard !Task.isCancelled else { return }
+            do {
+                let isDue = self.lease.isLost || self.context.clock.steady() - lastReport >= Self.reportInterval
+                let builder = await self.builder()
+                if !isDue, trustsCache, self.isUpToDate(builder) { continue }
+                let didWrite = try await self.report(builder, isForced: isDue)
+                if didWrite { lastReport = self.context.clock.steady() }
+                trustsCache = !didWrite
+            } catch {
+                trustsCache = false
+                self.context.logger.warning("failed to update node status", metadata: [LogKey.error: "\(error)"])
+            }
+        }
+    }
+
+    /// - Returns: whether there was something to write.
+    @discardableResult
+    private func report(_ builder: NodeStatusBuilder, isForced: Bool, isRegistration: Bool = false) async throws -> Bool
+    {
+        var node = try await self.existingNode(
+            builder,
+            mayCreate: isRegistration || self.configuration.restoresDeletedNode
+        )
+        let now = self.context.clock.now()
+        let metadata = builder.metadata(after: node.metadata, isRegistration: isRegistration)
+        if self.configuration.registersNode, metadata != node.metadata {
+            node.metadata = metadata
+            node = try await self.client.update(node)
+        }
+        let status = builder.status(previous: node.status, now: now)
+        guard isForced || Self.differs(status, from: node.status) else { return false }
+        let wasReady = Self.isReady(node.status)
+        node.status = status
+        try await self.client.updateStatus(node)
+        if wasReady != Self.isReady(status) { self.announce(node, isReady: Self.isReady(status)) }
+        return true
+    }
+
+    /// True if the node in the informer's cache needs no update, which spares the API server a request.
+    private func isUpToDate(_ builder: NodeStatusBuilder) -> Bool {
+        guard let node = self.informer.get(ObjectKey(name: self.configuration.nodeName)) else { return false }
+        return builder.metadata(after: node.metadata, isRegistration: false) == node.metadata
+            && !Self.differs(builder.status(previous: node.status, now: self.context.clock.now()), from: node.status)
+    }
+
+    private func existingNode(_ builder: NodeStatusBuilder, mayCreate: Bool) async throws -> CoreV1.Node {
+        do {
+            return try await self.client.get(name: self.configuration.nodeName)
+        } catch let error as StatusError where error.isNotFound && mayCreate && self.configuration.registersNode {
+            var node = builder.node()
+            node.status = builder.status(previous: CoreV1.NodeStatus(), now: self.context.clock.now())
+            return try await self.client.create(node)
+        }
+    }
+
+    private static func isReady(_ status: CoreV1.NodeStatus) -> Bool {
+        status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+    }
+
+    private func announce(_ node: CoreV1.Node, isReady: Bool) {
+        let state = isReady ? "NodeReady" : "NodeNotReady"
+        let message = "Node \(node.metadata.name) status is now: \(state)"
+        self.recorder.record(self.context.node.reference, .normal, reason: state, message: message)
+    }
+
+    /// True if the statuses differ in more than their timestamps.
+    private static func differs(_ status: CoreV1.NodeStatus, from old: CoreV1.NodeStatus) -> Bool {
+        func timeless(_ status: CoreV1.NodeStatus) -> CoreV1.NodeStatus {
+            var status = status
+            status.conditions = status.conditions.map { condition in
+                var condition = condition
+                condition.lastHeartbeatTime = MetaV1.Time()
+                return condition
+            }
+            return status
+        }
+        return timeless(status) != timeless(old)
+    }
+
+    private func builder() async -> NodeStatusBuilder {
+        let (root, system) = (self.configuration.rootDirectory, self.context.system)
+        let disk = try? await FileThreads.run {
+            try? Files.makeDirectories(root)
+            return (usage: try? system.usage(ofFileSystemAt: root), volumesInUse: CSIRecord.inUse(below: root))
+        }
+        let runtime: Result<CRI.StatusResponse, CRIError>
+        do throws(CRIError) {
+            runtime = .success(try await self.context.cri.status())
+        } catch {
+            runtime = .failure(error)
+        }
+        return NodeStatusBuilder(
+            configuration: self.configuration,
+            machine: self.machine,
+            diskBytes: disk?.usage?.capacityBytes ?? 0,
+            pressures: self.pressure.pressures,
+            runtimeProblem: Self.problem(runtime),
+            isShuttingDown: self.shutdown.isShuttingDown,
+            runtimeVersion: self.runtimeVersion,
+            handlers: (try? runtime.get())?.runtimeHandlers,
+            images: (try? await self.context.cri.listImages()) ?? [],
+            port: self.port,
+            volumesInUse: disk?.volumesInUse ?? [],
+            devices: self.resources?.devices.amounts ?? [:]
+        )
+    }
+
+    /// The reason why the runtime is not ready to run pods.
+    private static func problem(_ runtime: Result<CRI.StatusResponse, CRIError>) -> String? {
+        switch runtime {
+        case .success(let response):
+            let broken = response.status.conditions.filter { !$0.status }
+            guard !broken.isEmpty else { return nil }
+            return broken.map { condition in
+                let words = condition.type == "NetworkReady" ? "container runtime network not ready: " : ""
+                return "\(words)\(condition.type)=false reason:\(condition.reason) message:\(condition.message)"
+            }.joined(separator: ", ")
+        case .failure(let error):
+            return "[container runtime status check may not have completed yet: \(error)]"
+        }
+    }
+}

@@ -1,0 +1,208 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Synchronization
+internal import Wire
+
+/// All pods of the node: starts a runner for each, and passes on what concerns it.
+///
+/// State: `Mutex`; runners run as children of `run`.
+final class PodManager: Sendable {
+    /// An admission request: of a new pod, or of a resize.
+    private enum Request: Sendable {
+        case pod(PodRunner)
+        case resize(PodRunner, CoreV1.Pod)
+    }
+
+    private let tools: PodTools
+    private let admission: PodAdmission
+    private let runners = Mutex<[String: PodRunner]>([:])
+    /// The pods in `Quarantine`, by UID. Their containers are left as they are until the pod changes or is deleted.
+    private let skipped = Mutex<[String: CoreV1.Pod]>([:])
+    private let requests: AsyncStream<Request>
+    private let door: AsyncStream<Request>.Continuation
+    /// Told after a pod came, changed or went, so that what it refers to can be watched.
+    private let references: ReferenceWatcher?
+
+    init(tools: PodTools, admission: PodAdmission, references: ReferenceWatcher?) {
+        self.tools = tools
+        self.admission = admission
+        self.references = references
+        (self.requests, self.door) = AsyncStream.makeStream()
+    }
+
+    /// Runs pods until cancelled. Their containers go on running.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            // Who was let in and is not over. One after the other: what a pod takes up, the next one cannot have.
+            var present: [PodRunner] = []
+            // Pods with the resources that they were granted, which they themselves may not know yet.
+            var resized: [String: CoreV1.Pod] = [:]
+            for await request in self.requests {
+                present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
+                resized = resized.filter { uid, _ in present.contains { $0.uid == uid } }
+                func others(than runner: PodRunner) -> [CoreV1.Pod] {
+                    present.filter { $0 !== runner }.map { resized[$0.uid] ?? $0.pod }
+                }
+                switch request {
+                case .pod(let runner):
+                    let refusal = await self.admission.refusal(of: runner.pod, beside: others(than: runner))
+                    if refusal == nil { present.append(runner) }
+                    group.addTask {
+                        await runner.run(refusal: refusal)
+                        await self.deleteIfSkipped(uid: runner.uid)
+                        if !Task.isCancelled { self.forget(runner) }
+                    }
+                case .resize(let runner, let pod):
+                    let answer = await self.admission.answer(toResizeOf: pod, beside: others(than: runner))
+                    if answer == .granted { resized[runner.uid] = pod }
+                    runner.send(.resizeAdmission(pod, answer))
+                }
+            }
+            group.cancelAll()
+        }
+    }
+
+    /// A pod is to run as it is described, or its description changed.
+    func update(_ pod: CoreV1.Pod) {
+        let (uid, isDeleted) = (pod.metadata.uid, pod.metadata.deletionTimestamp != nil)
+        // The deletion of a skipped pod is no reason to read its spec again.
+        let staysSkipped = isDeleted && self.skipped.withLock { $0[uid] != nil }
+        guard staysSkipped || (!self.hasRunner(uid: uid) && GuardedWork(pod: pod).isSkipped) else {
+            // In this order, or the pod could be taken for an orphan in between.
+            self.deliver(pod)
+            return self.skipped.withLock { $0[uid] = nil }
+        }
+        self.skipped.withLock { $0[uid] = pod }
+        if isDeleted { self.tearDown(pod.withoutSpec) }
+    }
+
+    /// Gives a pod to its runner, which is made if there is none.
+    private func deliver(_ pod: CoreV1.Pod) {
+        let references = GuardedWork(pod: pod).run { ReferencedObjects.all(of: pod.spec) }
+        self.references?.require(references, for: pod.metadata)
+        let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
+            if let runner = runners[pod.metadata.uid] { return (runner, false) }
+            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.resize($0, $1)) }
+            runners[pod.metadata.uid] = runner
+            return (runner, true)
+        }
+        guard isNew else { return runner.send(.desired(pod)) }
+        self.door.yield(.pod(runner))
+    }
+
+    /// The kubelet ends a pod; one that is not there is no error.
+    func end(uid: String, _ end: PodEnd) {
+        self.runners.withLock { $0[uid] }?.send(.ended(end))
+    }
+
+    /// A pod's object is gone.
+    func remove(uid: String) {
+        if let pod = self.skipped.withLock({ $0.removeValue(forKey: uid) }) { self.tearDown(pod.withoutSpec) }
+        self.runners.withLock { $0[uid] }?.send(.removed)
+    }
+
+    /// Something happened to a pod in the runtime; nil: what, is not known. False when there is no such pod.
+    @discardableResult
+    func runtimeChanged(uid: String, _ event: RuntimeEvent?) -> Bool {
+        guard let runner = self.runners.withLock({ $0[uid] }) else { return false }
+        runner.send(.runtimeChanged(event))
+        return true
+    }
+
+    /// Something that pods refer to changed.
+    func referencesChanged(uids: Set<String>) {
+        let concerned = self.runners.withLock { runners in uids.sorted().compactMap { runners[$0] } }
+        for runner in concerned { runner.send(.referencesChanged) }
+    }
+
+    /// The API server has the mirror of a static pod so.
+    func mirrorChanged(_ mirror: CoreV1.Pod) {
+        guard let uid = mirror.metadata.annotations[CoreV1.Pod.mirrorAnnotation] else { return }
+        self.runners.withLock { $0[uid] }?.statuses.update { $0.observe(mirror) }
+    }
+
+    /// The pods as they are now, in order of their names.
+    var pods: [CoreV1.Pod] {
+        self.runners.withLock { Array($0.values) }.map(\.pod).sorted {
+            ($0.metadata.namespace, $0.metadata.name) < ($1.metadata.namespace, $1.metadata.name)
+        }
+    }
+
+    /// The pods that have no runner because they are in `Quarantine`.
+    var skippedPods: [CoreV1.Pod] { self.skipped.withLock { Array($0.values) } }
+
+    /// Finds a pod by its name.
+    func pod(namespace: String, name: String) -> CoreV1.Pod? {
+        self.pods.last { $0.metadata.namespace == namespace && $0.metadata.name == name }
+    }
+
+    /// Finds a pod by its uid.
+    func pod(uid: String) -> CoreV1.Pod? { self.runners.withLock { $0[uid] }?.pod }
+
+    /// The host paths of a pod's volumes, by name.
+    func volumePlaces(uid: String) -> [String: String] {
+        self.runners.withLock { $0[uid] }?.shared.volumePlaces.withLock { $0 } ?? [:]
+    }
+
+    /// True if the pod belongs on this node, so that what it has there must not be cleaned up.
+    func knows(uid: String) -> Bool { self.hasRunner(uid: uid) || self.skipped.withLock { $0[uid] != nil } }
+
+    private func hasRunner(uid: String) -> Bool { self.runners.withLock { $0[uid] != nil } }
+
+    /// Ends a pod that only the runtime knows: it was deleted while no kubelet ran.
+    func removeOrphan(_ pod: CoreV1.Pod) {
+        guard !self.knows(uid: pod.metadata.uid) else { return }
+        self.tools.context.logger.info(
+            "removing orphaned pod",
+            metadata: [LogKey.pod: "\(pod.metadata.name)"]
+        )
+        self.tearDown(pod)
+    }
+
+    /// Stops and removes whatever the runtime has of a pod, without writing to its object.
+    private func tearDown(_ pod: CoreV1.Pod) {
+        guard !self.hasRunner(uid: pod.metadata.uid) else { return }
+        self.deliver(pod)
+        self.runners.withLock { $0[pod.metadata.uid] }?.send(.removed)
+    }
+
+    /// Completes the deletion of a skipped pod that has been torn down.
+    private func deleteIfSkipped(uid: String) async {
+        while !Task.isCancelled, let pod = self.skipped.withLock({ $0[uid] }) {
+            do {
+                return try await self.tools.cluster.delete(pod)
+            } catch {
+                self.tools.context.logger.warning(
+                    "failed to delete skipped pod",
+                    metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
+                )
+                try? await self.tools.context.clock.sleep(for: .seconds(5))
+            }
+        }
+    }
+
+    private func forget(_ runner: PodRunner) {
+        self.runners.withLock { runners in
+            if runners[runner.uid] === runner { runners[runner.uid] = nil }
+        }
+        self.references?.release(uid: runner.uid)
+        self.tools.counters.forget(podUID: runner.uid)
+    }
+}
+
+extension CoreV1.Pod {
+    /// The pod as far as it is needed to stop its containers: its names and its grace period.
+    fileprivate var withoutSpec: CoreV1.Pod {
+        let (metadata, source) = (self.metadata, StaticPod.sourceAnnotation)
+        return CoreV1.Pod {
+            ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = (
+                metadata.namespace, metadata.name, metadata.uid
+            )
+            $0.metadata.annotations[source] = metadata.annotations[source]
+            $0.spec.terminationGracePeriodSeconds =
+                metadata.deletionGracePeriodSeconds ?? self.spec.terminationGracePeriodSeconds
+        }
+    }
+}

@@ -1,0 +1,123 @@
+internal import Core
+internal import Documents
+internal import Identity
+internal import KubernetesAPI
+internal import Logging
+internal import NIOCore
+internal import Transport
+internal import Wire
+
+/// Answers the requests to the kubelet's server.
+struct KubeletHandler: HTTPHandler {
+    let context: KubeletContext
+    let provider: StatsProvider
+    let pods: PodManager
+    let streams: RuntimeStreams
+    let access: KubeletAccess
+
+    func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+        do {
+            try await self.answer(request, response)
+        } catch {
+            response.reset()
+        }
+    }
+
+    private func answer(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
+        switch await self.access.decide(request) {
+        case .allowed: request.connection?.didAuthenticate()
+        case .unauthorized: return try await Self.reply(response, status: 401, text: "Unauthorized")
+        case .forbidden(let text): return try await Self.reply(response, status: 403, text: text)
+        case .failed(let text): return try await Self.reply(response, status: 500, text: text)
+        }
+        let target = RequestTarget(request.head.path)
+        self.count(request.head.method, target)
+        switch target.segments.first {
+        case "healthz": try await Self.reply(response, status: 200, text: "ok")
+        case "metrics": try await self.metrics(target, response)
+        case "configz" where target.segments.count == 1:
+            let settings = ConfigurationEndpoint(configuration: self.context.configuration).json
+            try await Self.reply(response, status: 200, bytes: settings.encoded, type: "application/json")
+        case "logs" where request.head.method == "GET":
+            try await Self.logs(path: request.head.path, target: target, to: response)
+        case "pods":
+            let list = CoreV1.PodList { $0.items = self.pods.pods }
+            try await Self.reply(response, status: 200, bytes: list.json(), type: "application/json")
+        case "stats" where target.segments == ["stats", "summary"]:
+            let isShort = target.query["only_cpu_and_memory"] == "true"
+            let summary = await StatsSummary(
+                context: self.context,
+                provider: self.provider,
+                pods: self.pods,
+                isShort: isShort
+            ).make()
+            try await Self.reply(response, status: 200, bytes: summary.encoded, type: "application/json")
+        case "containerLogs" where target.segments.count == 4:
+            try await ContainerLogEndpoint(context: self.context, pods: self.pods).respond(target, response)
+        case "exec" where (4...5).contains(target.segments.count),
+            "attach" where (4...5).contains(target.segments.count),
+            "portForward" where (3...4).contains(target.segments.count):
+            try await self.streamEndpoint.respond(target, request: request, to: response)
+        case "run" where (4...5).contains(target.segments.count) && request.head.method == "POST":
+            try await self.streamEndpoint.run(target, response)
+        case "csi" where target.segments.count == 2 && request.head.method == "POST":
+            let endpoint = VolumeDriverEndpoint(drivers: self.provider.csi?.drivers)
+            let answer = try await endpoint.answer(target.segments[1], request)
+            try await Self.reply(response, status: 200, bytes: answer.encoded, type: "application/json")
+        default: try await Self.reply(response, status: 404, text: "404 page not found\n")
+        }
+    }
+
+    private func metrics(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
+        let metrics = KubeletMetrics(context: self.context, provider: self.provider, pods: self.pods)
+        guard let text = await metrics.text(target.segments.dropFirst()) else {
+            return try await Self.reply(response, status: 404, text: "404 page not found\n")
+        }
+        try await Self.reply(
+            response,
+            status: 200,
+            bytes: Array(text.utf8),
+            type: "text/plain; version=0.0.4; charset=utf-8"
+        )
+    }
+
+    /// The host's logs.
+    private static func logs(path: String, target: RequestTarget, to response: HTTPResponseWriter) async throws {
+        let below = target.segments.dropFirst().joined(separator: "/")
+        let isDirectory = path.prefix { $0 != "?" }.hasSuffix("/") && !below.isEmpty
+        try await FileServer(directory: "/var/log").answer(isDirectory ? below + "/" : below, response)
+    }
+
+    private func count(_ method: String, _ target: RequestTarget) {
+        // Only paths that there are: others would be as many as anybody likes.
+        let first = target.segments.first ?? ""
+        let known: Set<String> = [
+            "attach", "configz", "containerLogs", "csi", "exec", "healthz", "logs", "metrics", "pods", "portForward",
+            "run", "stats",
+        ]
+        let path = known.contains(first) ? first : "other"
+        let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"
+        self.provider.counters.count(KubeletCounters.Request(method: method, path: path, isLongRunning: isLong))
+    }
+
+    private var streamEndpoint: StreamEndpoint {
+        StreamEndpoint(context: self.context, pods: self.pods, streams: self.streams)
+    }
+
+    static func reply(_ response: HTTPResponseWriter, status: Int, text: String) async throws {
+        try await Self.reply(response, status: status, bytes: Array(text.utf8), type: "text/plain; charset=utf-8")
+    }
+
+    private static func reply(
+        _ response: HTTPResponseWriter,
+        status: Int,
+        bytes: [UInt8],
+        type: String
+    ) async throws {
+        try await response.respond(
+            status: status,
+            headers: ["content-type": type, "content-length": "\(bytes.count)"],
+            body: ByteBuffer(bytes: bytes)
+        )
+    }
+}

@@ -1,0 +1,67 @@
+internal import Core
+internal import Documents
+internal import Linux
+internal import Wire
+
+/// The node's part of `/stats/summary`.
+struct NodeStats {
+    /// By which its rate is known.
+    static let name = "node"
+
+    let context: KubeletContext
+    let provider: StatsProvider
+    let fields: StatsFields
+    let isShort: Bool
+
+    func make() async -> JSONValue {
+        var node: JSONObject = ["nodeName": .string(self.context.node.name)]
+        if let time = ProcessorTime.read() {
+            let start = Instant(nanosecondsSinceEpoch: 0) + .seconds(time.startedAt)
+            let rate = self.provider.rates.rate(
+                of: Self.name,
+                nanoseconds: time.nanoseconds,
+                age: self.fields.now - start,
+                now: self.context.clock.steady()
+            )
+            node["startTime"] = StatsFields.time(start)
+            node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate)
+        }
+        node["memory"] = Files.line("/proc/meminfo").flatMap(self.memory)
+        guard !self.isShort else { return .object(node) }
+        node["network"] = Files.line("/proc/net/dev").flatMap { self.fields.network(Self.interfaces($0)) }
+        if let usage = try? self.context.system.usage(ofFileSystemAt: self.context.configuration.rootDirectory) {
+            node["fs"] = .object(self.fields.files(usage))
+        }
+        if let images = try? await self.context.cri.imageFileSystem() {
+            let files = self.fields.files(
+                bytes: images.usedBytes.value,
+                inodes: images.inodesUsed.value,
+                on: try? self.context.system.usage(ofFileSystemAt: images.fsId.mountpoint)
+            )
+            node["runtime"] = ["imageFs": .object(files), "containerFs": .object(files)]
+        }
+        if let reading = NodeUsageReader.processes() {
+            node["rlimit"] = [
+                "time": StatsFields.time(self.fields.now), "maxpid": .integer(reading.capacity),
+                "curproc": .integer(reading.capacity - reading.available),
+            ]
+        }
+        return .object(node)
+    }
+
+    /// The machine's interfaces, but not its own ends of containers' and not the one to itself.
+    static func interfaces(_ text: String) -> [NetworkCounters] {
+        NetworkCounters.all(text).filter { interface in
+            !["lo", "veth", "docker"].contains { interface.name.hasPrefix($0) }
+        }
+    }
+
+    private func memory(_ text: String) -> JSONValue? {
+        guard let reading = NodeUsageReader.memory(text) else { return nil }
+        return [
+            "time": StatsFields.time(self.fields.now), "availableBytes": .integer(reading.available),
+            "usageBytes": .integer(NodeUsageReader.usedMemory(text) ?? reading.capacity - reading.available),
+            "workingSetBytes": .integer(reading.capacity - reading.available),
+        ]
+    }
+}

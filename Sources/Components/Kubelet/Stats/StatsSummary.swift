@@ -1,0 +1,53 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import Linux
+internal import Wire
+
+/// The resource usage of the node and its pods, as served at `/stats/summary`.
+struct StatsSummary {
+    let context: KubeletContext
+    let provider: StatsProvider
+    let pods: PodManager
+    /// Leaves out everything but processors and memory, which is quick.
+    let isShort: Bool
+
+    func make() async -> JSONValue {
+        let fields = StatsFields(now: self.context.clock.now())
+        let node = await NodeStats(
+            context: self.context,
+            provider: self.provider,
+            fields: fields,
+            isShort: self.isShort
+        ).make()
+        let cri = self.context.cri
+        let containers = Dictionary(grouping: (try? await cri.listContainerStats()) ?? []) {
+            $0.attributes.labels[KubernetesLabel.podUID] ?? ""
+        }
+        let sandboxes = ((try? await cri.listPodSandboxStats()) ?? []).map { stats in
+            (stats.attributes.labels[KubernetesLabel.podUID] ?? "", stats)
+        }
+        let byPod = Dictionary(sandboxes) { _, last in last }
+        let started = Dictionary(((try? await cri.listContainers()) ?? []).map { ($0.id, $0.createdAt) }) { _, last in
+            last
+        }
+        var pods: [JSONValue] = []
+        for pod in self.pods.pods {
+            guard let sandbox = byPod[pod.metadata.uid] else { continue }
+            let stats = PodStats(
+                context: self.context,
+                provider: self.provider,
+                fields: fields,
+                pod: pod,
+                sandbox: sandbox,
+                containers: containers[pod.metadata.uid] ?? [],
+                createdAt: started.mapValues { Instant(nanosecondsSinceEpoch: $0) },
+                places: self.pods.volumePlaces(uid: pod.metadata.uid)
+            )
+            pods.append(await stats.make(isShort: self.isShort))
+        }
+        let ids = containers.values.joined().map(\.attributes.id)
+        self.provider.rates.keep(only: Set(ids + byPod.keys + [NodeStats.name]))
+        return ["node": node, "pods": .array(pods)]
+    }
+}

@@ -1,0 +1,137 @@
+internal import Core
+internal import KubernetesClient
+internal import Logging
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+
+/// Answers the health checks of load balancers, each at the port that its service has for them.
+///
+/// State: `Mutex`; servers run as children of `run`.
+final class HealthCheckServers: Sendable {
+    /// The answer to a request.
+    struct Answer: Hashable {
+        static let notFound = Answer(status: 404, text: "404 page not found\n")
+
+        var status = 200
+        var contentType = "text/plain; charset=utf-8"
+        var text: String
+        /// The value of `X-Load-Balancing-Endpoint-Weight`.
+        var weight: Int?
+    }
+
+    private struct State {
+        var checks: [UInt16: HealthCheck] = [:]
+        /// The stop signals of the running servers, by port.
+        var ends: [UInt16: AsyncStream<Void>.Continuation] = [:]
+    }
+
+    /// The initial and maximum backoff when a port is in use.
+    private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(60))
+
+    private let host: String
+    private let isProxyHealthy: @Sendable () -> Bool
+    private let logger: Logger
+    private let clock: any WallClock
+    private let state = Mutex(State())
+    private let wakeup = WakeupSignal()
+
+    init(host: String, clock: any WallClock, logger: Logger, isProxyHealthy: @escaping @Sendable () -> Bool) {
+        self.host = host
+        self.isProxyHealthy = isProxyHealthy
+        self.logger = logger
+        self.clock = clock
+    }
+
+    /// Makes these the answers, and their ports those that are open.
+    func update(_ checks: [UInt16: HealthCheck]) {
+        guard self.state.withLock({ $0.checks != checks }) else { return }
+        let ends = self.state.withLock { state in
+            state.checks = checks
+            return state.ends.filter { checks[$0.key] == nil }.map(\.value)
+        }
+        for end in ends { end.finish() }
+        self.wakeup.signal()
+    }
+
+    /// Serves until cancelled.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            while !Task.isCancelled {
+                for (port, end) in self.takeUnserved() {
+                    group.addTask { await self.serve(port, until: end) }
+                }
+                await self.wakeup.wait()
+            }
+        }
+    }
+
+    private func takeUnserved() -> [(port: UInt16, end: AsyncStream<Void>)] {
+        self.state.withLock { state in
+            let ports = state.checks.keys.filter { state.ends[$0] == nil }.sorted()
+            return ports.map { port in
+                let (end, door) = AsyncStream<Void>.makeStream()
+                state.ends[port] = door
+                return (port, end)
+            }
+        }
+    }
+
+    private func serve(_ port: UInt16, until end: AsyncStream<Void>) async {
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { for await _ in end {} }
+            group.addTask {
+                await self.serve(port) { _ in
+                    self.state.withLock { $0.checks[port] }?.answer(isProxyHealthy: self.isProxyHealthy())
+                }
+            }
+            await group.next()
+            group.cancelAll()
+        }
+        self.state.withLock { $0.ends[port] = nil }
+        // It may be wanted again by now.
+        self.wakeup.signal()
+    }
+
+    /// Answers by the request's path until cancelled, and waits for a port that is in use.
+    func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> Answer?) async {
+        var delay = Self.retryDelay.first
+        while !Task.isCancelled {
+            do {
+                let server = try HTTPServer(
+                    addresses: [.tcp(host: host ?? self.host, port: Int(port))],
+                    logger: self.logger,
+                    handler: Handler(answer: answer)
+                )
+                try await server.run()
+            } catch {
+                guard !Task.isCancelled else { return }
+                self.logger.warning(
+                    "failed to serve health checks",
+                    metadata: ["port": "\(port)", "error": "\(error)"]
+                )
+                try? await self.clock.sleep(for: delay)
+                delay = min(delay * 2, Self.retryDelay.last)
+            }
+        }
+    }
+
+    private struct Handler: HTTPHandler {
+        let answer: @Sendable (String) -> Answer?
+
+        func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+            let path = String(request.head.path.prefix { $0 != "?" })
+            guard let answer = self.answer(path) else { return response.reset() }
+            var headers: HTTPHeaders = [
+                "content-type": answer.contentType, "content-length": "\(answer.text.utf8.count)",
+                "x-content-type-options": "nosniff",
+            ]
+            if let weight = answer.weight { headers.set("x-load-balancing-endpoint-weight", "\(weight)") }
+            do {
+                try await response.respond(status: answer.status, headers: headers, body: .init(string: answer.text))
+            } catch {
+                response.reset()
+            }
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package import Core
+package import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// Enforces NetworkPolicies and admin policies on one node: keeps its table as they, pods and namespaces say.
+///
+/// While the cluster has no policy there is no table, no timer and no watch but that of policies. The table stays when
+/// the enforcer ends, and a new one leaves it alone until it has listed everything.
+///
+/// State: `Mutex`, filled by the informers; the kernel's table belongs to `run`'s own task.
+package final class PolicyEnforcer: Sendable {
+    private struct State {
+        var inputs = PolicyInputs()
+        /// Grows with every change that may change the rules.
+        var version = 0
+        var listedTiers: Set<AdminPolicy.Tier> = []
+    }
+
+    /// The time for which changes are batched before a transaction.
+    private static let gatheringTime = Duration.milliseconds(20)
+    /// The interval at which the kernel's rules are checked for drift.
+    private static let checkInterval = Duration.seconds(5)
+    /// The initial and maximum backoff after a failed transaction.
+    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(10))
+
+    private let compiler: PolicyCompiler
+    private let attachments: AttachedPods
+    private let pods: GroupVersionResource
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let logger: Logger
+    private let events: EventRecorder
+    private let state = Mutex(State())
+
+    /// An enforcer that watches through `client`, for one `run`.
+    /// - Parameter pods: the resource that lists all pods. It need only have the fields that `PolicyPod` reads.
+    package init(
+        compiler: PolicyCompiler,
+        attachments: AttachedPods,
+        pods: GroupVersionResource,
+        client: KubernetesClient,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.compiler = compiler
+        self.attachments = attachments
+        self.pods = pods
+        self.client = client
+        self.clock = clock
+        self.logger = logger
+        let host = compiler.nodeName
+        self.events = EventRecorder(
+            client: client,
+            component: "network-policy",
+            host: host,
+            clock: clock,
+            logger: logger
+        )
+    }
+
+    /// Keeps the table until cancelled.
+    package func run(seed: UInt64) async throws {
+        let nft = try NftClient()
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        try informers.informer(NetworkingV1.NetworkPolicy.self).onChange { old, new in
+            self.change { $0.update(from: old, to: new) }
+        }
+        let tiers = self.compiler.hasAdminPolicies ? AdminPolicy.Tier.allCases : []
+        try await Self.watching(informers) {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for tier in tiers { group.addPart(tier.kind) { try await self.follow(tier, seed: seed) } }
+                group.addTask {
+                    while self.state.withLock({ $0.listedTiers.count < tiers.count }) {
+                        try Task.checkCancellation()
+                        await self.attachments.wakeup.wait()
+                    }
+                    while true {
+                        try await self.rest(nft)
+                        try await self.enforce(nft, seed: seed)
+                    }
+                }
+                try await group.next()
+            }
+        }
+    }
+
+    /// Watches the admin policies of a tier, and tells by events of the fields that cannot be read.
+    private func follow(_ tier: AdminPolicy.Tier, seed: UInt64) async throws {
+        let feed = ObjectFeed(of: tier.resource, client: self.client, digest: AdminPolicy.init)
+        try await feed.run(clock: self.clock, seed: seed, logger: self.logger) { change in
+            self.change { $0.update(change, in: tier) }
+            if self.state.withLock({ $0.listedTiers.insert(tier).inserted }) { self.attachments.wakeup.signal() }
+            let seen: [AdminPolicy] =
+                switch change {
+                case .replace(let all): all
+                case .upsert(let policy): [policy]
+                case .remove: []
+                }
+            for policy in seen where !policy.problems.isEmpty {
+                let reference = CoreV1.ObjectReference {
+                    $0.apiVersion = "\(tier.resource.group)/\(tier.resource.version)"
+                    ($0.kind, $0.name, $0.uid) = (tier.kind, policy.name, policy.uid)
+                }
+                let message = policy.problems.prefix(4).joined(separator: "; ")
+                self.events.record(reference, .warning, reason: "InvalidPolicy", message: message)
+            }
+        }
+    }
+
+    private var nodeName: String { self.compiler.nodeName }
+    private var hasPolicies: Bool { self.state.withLock { $0.inputs.hasPolicies } }
+
+    private func change(_ update: (inout PolicyInputs) -> Bool) {
+        let matters = self.state.withLock { state in
+            guard update(&state.inputs) else { return false }
+            state.version += 1
+            return true
+        }
+        if matters { self.attachments.wakeup.signal() }
+    }
+
+    /// Runs `body` once the informers have listed, and ends them with it.
+    private static func watching(
+        _ informers: SharedInformers,
+        _ body: @escaping @Sendable () async throws -> Void
+    ) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addTask {
+                await informers.waitForSync()
+                try Task.checkCancellation()
+                try await body()
+            }
+            try await group.next()
+            group.cancelAll()
+        }
+    }
+
+    /// Removes the table, and lets every sandbox start, until there is a policy.
+    private func rest(_ nft: NftClient) async throws {
+        guard !self.hasPolicies else { return }
+        try await self.retrying {
+            let table = NftTable(name: self.compiler.tableName, family: .inet)
+            if try KernelTable.exists(table) { try await nft.remove(table: table.name, family: table.family) }
+        }
+        while true {
+            try Task.checkCancellation()
+            let sandboxes = self.attachments.snapshot
+            guard !self.hasPolicies else { return }
+            self.attachments.didEnforce(sandboxes)
+            await self.attachments.wakeup.wait()
+        }
+    }
+
+    /// Watches pods and namespaces, and keeps the table, until there is no policy.
+    private func enforce(_ nft: NftClient, seed: UInt64) async throws {
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
+        let running = InformerScope(self.pods, fieldSelector: "status.phase!=Succeeded,status.phase!=Failed")
+        informers.onChange(running) { change in
+            let (old, new) = (
+                change.old.map(CoreV1.Pod.init(underlying:)), change.new.map(CoreV1.Pod.init(underlying:))
+            )
+            self.change { $0.update(from: old, to: new) }
+        }
+        try informers.informer(CoreV1.Namespace.self).onChange { old, new in
+            self.change { $0.update(from: old, to: new) }
+        }
+        if self.compiler.hasAdminPolicies {
+            try informers.informer(CoreV1.Node.self).onChange { old, new in
+                self.change { $0.update(from: old, to: new) }
+            }
+        }
+        defer { self.state.withLock { $0.inputs.forgetAllButPolicies() } }
+        async let _ = self.events.run()
+        try await Self.watching(informers) { try await self.keepTable(nft) }
+    }
+
+    private func keepTable(_ nft: NftClient) async throws {
+        var kernel = KernelTable(nft)
+        var kept: (inputs: Int, sandboxes: Int)?
+        var isBridgeFiltered = true
+        var reported: Set<String> = []
+        while self.hasPolicies {
+            try await self.retrying {
+                isBridgeFiltered = await self.filterBridge(wasFiltered: isBridgeFiltered)
+                let finding = try kernel.look()
+                if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
+                let sandboxes = self.attachments.snapshot
+                let state = self.state.withLock { $0 }
+                let versions = (state.version, sandboxes.version)
+                guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
+                var refused: Set<String> = []
+                let table = self.compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
+                for namespace in refused.subtracting(reported) { self.reportExcess(in: namespace) }
+                reported = refused
+                try await kernel.put(table)
+                self.forgetConnections(of: sandboxes.waiting)
+                self.attachments.didEnforce(sandboxes)
+                kept = versions
+            }
+            let version = kept?.inputs
+            await self.attachments.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
+            if self.state.withLock({ $0.version != version }) { try await self.clock.sleep(for: Self.gatheringTime) }
+        }
+    }
+
+    private func reportExcess(in namespace: String) {
+        let message =
+            "the NetworkPolicies of the namespace \(namespace) are too large for the node \(self.nodeName), so the "
+            + "pods that they isolate are denied all traffic: use fewer address blocks with distinct ports"
+        self.logger.warning("\(message)")
+        let subject = CoreV1.ObjectReference { ($0.kind, $0.namespace, $0.name) = ("Namespace", namespace, namespace) }
+        self.events.record(subject, .warning, reason: "NetworkPolicyTooLarge", message: message)
+    }
+
+    /// Repeats `step` until it succeeds; the kernel keeps the last good rules meanwhile.
+    private func retrying(_ step: () async throws -> Void) async throws {
+        var delay = Self.retryDelay.first
+        while true {
+            try Task.checkCancellation()
+            do {
+                return try await step()
+            } catch {
+                try Task.checkCancellation()
+                self.logger.error("failed to sync network policies", metadata: [LogKey.error: "\(error)"])
+                self.attachments.didFail(error)
+                try await self.clock.sleep(for: delay)
+                delay = min(delay * 2, Self.retryDelay.last)
+            }
+        }
+    }
+
+    /// Returns true if packets between the pods of this node meet the rules.
+    private func filterBridge(wasFiltered: Bool) async -> Bool {
+        if wasFiltered, !KernelSettings.filterBridges() { try? await Program("modprobe")?.run(["br_netfilter"]) }
+        // Also in a cluster without IPv6, by whose link-local addresses pods could go around the rules.
+        _ = KernelSettings.filterBridges(for: .ipv6)
+        if KernelSettings.filterBridges() { return true }
+        guard wasFiltered else { return false }
+        let message = "network policies do not hold between the pods of this node: the kernel lacks br_netfilter"
+        self.logger.error("\(message)")
+        let node = CoreV1.ObjectReference(node: self.nodeName)
+        self.events.record(node, .warning, reason: "NetworkPolicyNotEnforced", message: message)
+        return false
+    }
+
+    /// A new pod must not inherit the connections that were allowed to the last one with its address.
+    private func forgetConnections(of addresses: [IPAddress]) {
+        let addresses = Set(addresses)
+        do {
+            for family in Set(addresses.map(\.family)) {
+                try Conntrack.delete(family) {
+                    addresses.contains($0.source.address) || addresses.contains($0.responder.address)
+                }
+            }
+        } catch {
+            self.logger.warning("failed to delete stale conntrack entries", metadata: [LogKey.error: "\(error)"])
+        }
+    }
+}

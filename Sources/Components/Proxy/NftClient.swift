@@ -1,0 +1,46 @@
+internal import Core
+
+/// Puts tables into the kernel, each in one transaction of `nft`.
+package struct NftClient: Sendable {
+    private let program: Program
+    /// The time after which `nft` is killed: one that hangs would hold up all tables of the process for good.
+    private var timeout = Duration.seconds(120)
+
+    /// Finds `nft`.
+    package init() throws {
+        guard let program = Program("nft") else {
+            throw ProxyError(.programMissing, "nft is not installed (Debian: nftables)")
+        }
+        self.program = program
+    }
+
+    /// Another program stands in for `nft`.
+    init(_ program: Program, timeout: Duration) {
+        self.program = program
+        self.timeout = timeout
+    }
+
+    /// Runs a script: all of it takes effect, or nothing.
+    package func apply(_ script: String) async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.program.run(["-f", "-"], input: script) }
+            group.addTask {
+                try await SystemWallClock().sleep(for: self.timeout)
+                throw ProxyError(.programFailed, "nft: no answer within \(self.timeout)")
+            }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
+    }
+
+    /// Takes the table with that name out of the kernel, where there is one.
+    package func remove(table name: String, family: NftTable.Family = .ip) async throws {
+        try await self.apply("add table \(family.rawValue) \(name)\ndelete table \(family.rawValue) \(name)\n")
+    }
+
+    /// The names of the kernel's tables of all families, whoever made them.
+    package func tables() async throws -> [String] {
+        try await self.program.output(["list", "tables"]).split(separator: "\n")
+            .compactMap { $0.split(separator: " ").dropFirst(2).first.map(String.init) }
+    }
+}

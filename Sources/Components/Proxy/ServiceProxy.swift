@@ -1,0 +1,282 @@
+package import Core
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// Keeps the node's nftables table as the services and endpoint slices say.
+///
+/// State: `Mutex` for the names of the Services that have changed, and for the status; the table lives in `run`'s own
+/// task. What others do to the table or to the kernel's settings is undone within seconds.
+package final class ServiceProxy: Sendable {
+    /// The interval at which the kernel's rules are checked for drift.
+    private static let checkInterval = Duration.seconds(5)
+    /// A sync is followed by a pause as long as it took, up to this, in which a burst of changes gathers.
+    private static let pauseMax = Duration.milliseconds(100)
+    /// The initial and maximum backoff after a failed transaction.
+    private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(30))
+
+    private struct State {
+        var changed: Set<ObjectKey> = []
+        var zone: String?
+        var status = ProxyStatus()
+    }
+
+    private struct Sources {
+        var services: Informer<CoreV1.Service>
+        var slices: Informer<DiscoveryV1.EndpointSlice>
+    }
+
+    /// The table, and what it was made from.
+    private struct Kept {
+        let nft: NftClient
+        var kernel: KernelTable
+        var maps: ServiceMaps?
+        var zone: String?
+        var lastCheck: Instant?
+        var mayHaveFormerTable = true
+    }
+
+    private let configuration: ProxyConfiguration
+    private let client: KubernetesClient
+    private let clock: any WallClock
+    private let seed: UInt64
+    private let logger: Logger
+    private let state = Mutex(State())
+    private let wakeup = WakeupSignal()
+
+    /// A proxy that watches through `client`.
+    package init(
+        configuration: ProxyConfiguration,
+        client: KubernetesClient,
+        clock: any WallClock,
+        seed: UInt64,
+        logger: Logger
+    ) {
+        self.configuration = configuration
+        self.client = client
+        self.clock = clock
+        self.seed = seed
+        self.logger = logger
+    }
+
+    private var families: [IPFamily] { self.configuration.podRanges.map(\.family) }
+
+    /// Keeps the table until cancelled. The table stays behind: connections go on while the proxy restarts.
+    package func run() async throws {
+        let nft = try NftClient()
+        try KernelSettings.apply()
+        let informers = SharedInformers(client: self.client, clock: self.clock, seed: self.seed, logger: self.logger)
+        let sources = try self.watch(through: informers)
+        let servers = HealthCheckServers(
+            host: self.families.contains(.ipv6) ? "::" : "0.0.0.0",
+            clock: self.clock,
+            logger: self.logger
+        ) { self.state.withLock { $0.status.isHealthy(at: self.clock.steady()) } }
+        self.queue { _ in }
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await informers.run() }
+            group.addPart("health checks") { await servers.run() }
+            if let port = self.configuration.healthPort {
+                group.addPart("healthz") {
+                    await servers.serve(port) { path in
+                        self.state.withLock {
+                            $0.status.answer(path, now: self.clock.now(), steady: self.clock.steady())
+                        }
+                    }
+                }
+            }
+            if let port = self.configuration.metricsPort {
+                group.addPart("metrics") {
+                    await servers.serve(port, host: "127.0.0.1") { self.state.withLock(\.status).metricsAnswer($0) }
+                }
+            }
+            group.addPart("rule sync") {
+                await informers.waitForSync()
+                try await self.keep(sources, nft: nft, servers: servers)
+            }
+            try await group.next()
+        }
+    }
+
+    private func watch(through informers: SharedInformers) throws -> Sources {
+        let sources = Sources(
+            services: try informers.informer(),
+            // No rule is made for the endpoints of a headless Service.
+            slices: try informers.informer(
+                labelSelector: "!service.kubernetes.io/headless",
+                indexes: [.slicesByService]
+            )
+        )
+        sources.services.onChange { old, new in
+            guard let key = (new ?? old).map({ ObjectKey($0.metadata) }) else { return }
+            self.queue { state in
+                state.changed.insert(key)
+                state.status.services.total += 1
+                state.status.services.pending += 1
+            }
+        }
+        sources.slices.onChange { old, new in
+            let keys = [old, new].compactMap { $0?.service }
+            guard !keys.isEmpty else { return }
+            self.queue { state in
+                state.changed.formUnion(keys)
+                state.status.endpoints.total += 1
+                state.status.endpoints.pending += 1
+            }
+        }
+        try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(self.configuration.nodeName)")
+            .onChange { _, node in self.observe(node) }
+        return sources
+    }
+
+    private func observe(_ node: CoreV1.Node?) {
+        let zone = node?.metadata.labels["topology.kubernetes.io/zone"]
+        let isDrained = node?.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" } ?? false
+        let isNewZone = self.state.withLock { state in
+            state.status.isNodeEligible = !isDrained && node?.metadata.deletionTimestamp == nil
+            return state.zone != zone
+        }
+        if isNewZone { self.queue { $0.zone = zone } }
+    }
+
+    private func queue(_ change: (inout State) -> Void) {
+        self.state.withLock { state in
+            change(&state)
+            state.status.didQueue(now: self.clock.now(), steady: self.clock.steady())
+        }
+        self.wakeup.signal()
+    }
+
+    private func keep(_ sources: Sources, nft: NftClient, servers: HealthCheckServers) async throws {
+        var kept = Kept(nft: nft, kernel: KernelTable(nft))
+        var retryDelay = Self.retryDelay.first
+        while true {
+            try Task.checkCancellation()
+            do {
+                let start = self.clock.steady()
+                let didSync = try await self.sync(&kept, from: sources, servers: servers)
+                try await self.removeFormerTable(&kept)
+                self.sweep(&kept)
+                if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
+                try self.check(&kept)
+                retryDelay = Self.retryDelay.first
+                if kept.kernel.isKnown, kept.maps != nil {
+                    await self.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                }
+            } catch {
+                try Task.checkCancellation()
+                self.logger.error("failed to sync nftables rules", metadata: ["error": "\(error)"])
+                self.queue { $0.status.failures += 1 }
+                try await self.clock.sleep(for: retryDelay)
+                retryDelay = min(retryDelay * 2, Self.retryDelay.last)
+            }
+        }
+    }
+
+    /// Brings the kernel up to date; returns false if nothing had changed.
+    private func sync(_ kept: inout Kept, from sources: Sources, servers: HealthCheckServers) async throws -> Bool {
+        let start = self.clock.steady()
+        var (changed, zone) = self.state.withLock { state in
+            defer { state.changed = [] }
+            return (state.changed, state.zone)
+        }
+        let isNew = kept.maps == nil || kept.zone != zone
+        let isWhole = kept.maps == nil || !kept.kernel.isKnown
+        guard isNew || isWhole || !changed.isEmpty else {
+            self.state.withLock { $0.status.didFindNoChange() }
+            return false
+        }
+        if isNew { changed.formUnion(sources.services.list().map { ObjectKey($0.metadata) }) }
+        // Taken out, so that changing it copies nothing.
+        var maps = kept.maps.take() ?? ServiceMaps(self.rules())
+        defer { (kept.maps, kept.zone) = (maps, zone) }
+        let reader = ServiceTable(nodeName: self.configuration.nodeName, zone: zone)
+        for key in changed {
+            guard let service = sources.services.get(key), case let work = GuardedWork("proxy", on: service.underlying),
+                !work.isSkipped
+            else {
+                maps.update(key, ports: [])
+                continue
+            }
+            work.run {
+                work.passFailPoint()
+                maps.update(key, ports: self.ports(of: service, in: sources, reader: reader))
+            }
+        }
+        if isWhole {
+            kept.kernel = KernelTable(kept.nft)
+            maps.unswept.formUnion(try StaleConnections.frontends(in: maps.table, families: self.families))
+        }
+        let elements = maps.takeChanges(isWhole: isWhole)
+        try await kept.kernel.put(maps.table, elements: elements)
+        let duration = self.clock.steady() - start
+        self.state.withLock { $0.status.didSync(in: duration, isFull: isWhole, now: self.clock.now()) }
+        servers.update(maps.healthChecks)
+        return true
+    }
+
+    /// Deletes stale conntrack entries. A failure holds no rule back: the next turn tries again.
+    private func sweep(_ kept: inout Kept) {
+        guard kept.maps?.unswept.isEmpty == false else { return }
+        do {
+            let count = try kept.maps.map(StaleConnections.sweep) ?? 0
+            self.state.withLock { $0.status.deletedConnections += count }
+            kept.maps?.unswept = []
+        } catch {
+            self.logger.warning("failed to delete stale conntrack entries", metadata: ["error": "\(error)"])
+        }
+    }
+
+    /// Looks for drift in the table and in the kernel's settings, unless that was done just now.
+    private func check(_ kept: inout Kept) throws {
+        let now = self.clock.steady()
+        // A tick may come early.
+        guard now - (kept.lastCheck ?? now - Self.checkInterval) >= Self.checkInterval / 2 else { return }
+        kept.lastCheck = now
+        try KernelSettings.apply()
+        let finding = try kept.kernel.look()
+        if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
+        if kept.maps?.rules != self.rules() { kept.maps = nil }
+    }
+
+    /// Earlier versions kept a table of the family `ip`, whose stale rules would come before ours.
+    private func removeFormerTable(_ kept: inout Kept) async throws {
+        guard kept.mayHaveFormerTable else { return }
+        let name = self.configuration.tableName
+        if try KernelTable.exists(NftTable(name: name, family: .ip)) {
+            try await kept.nft.remove(table: name, family: .ip)
+        }
+        kept.mayHaveFormerTable = false
+    }
+
+    /// The ports of a Service with their endpoints; none if it is too large.
+    private func ports(of service: CoreV1.Service, in sources: Sources, reader: ServiceTable) -> [ServicePort] {
+        let key = ObjectKey(service.metadata)
+        let slices = self.slices(of: key, in: sources)
+        let count = ServiceTable.entryCount(of: service, slices: slices)
+        guard count > ServiceTable.entriesMax else { return reader.ports(of: service, slices: slices) }
+        self.logger.error(
+            "service is too large to be proxied: reduce its ports, external addresses or endpoints",
+            metadata: [LogKey.name: "\(key)", "entries": "\(count)", "limit": "\(ServiceTable.entriesMax)"]
+        )
+        return []
+    }
+
+    private func slices(of service: ObjectKey, in sources: Sources) -> [DiscoveryV1.EndpointSlice] {
+        sources.slices.list(by: .slicesByService, "\(service)").map { slice in
+            let own = self.configuration.localSlices.first { ObjectKey($0.metadata) == ObjectKey(slice.metadata) }
+            return own ?? slice
+        }
+    }
+
+    private func rules() -> ServiceRules {
+        ServiceRules(
+            tableName: self.configuration.tableName,
+            podRanges: self.configuration.podRanges,
+            nodePodRanges: self.configuration.nodePodRanges,
+            unfilteredFamilies: Set(self.families.filter { !KernelSettings.filterBridges(for: $0) })
+        )
+    }
+}

@@ -1,0 +1,144 @@
+internal import Core
+internal import Crypto
+internal import Linux
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+
+/// One blob on its way into a file. What breaks off goes on from where it was.
+final class BlobDownload: Sendable {
+    /// The maximum number of consecutive attempts that break off without any data.
+    private static let fruitlessMax = 3
+    private static let pause = Duration.milliseconds(200)
+    /// The write batch size. The network delivers smaller chunks.
+    private static let batchBytes = 256 << 10
+
+    private let connection: RegistryConnection
+    private let digest: ImageDigest
+    private let size: Int64
+    private let path: String
+    private let idleTimeout: Duration
+    private let clock: any WallClock
+    private let onWrite: @Sendable () -> Void
+    /// Whatever has come, in all attempts.
+    private let arrived = Atomic<Int64>(0)
+    /// The number of bytes written to the file.
+    private let received = Atomic<Int64>(0)
+    /// Of what is in the file, which so need not be read again to check it.
+    private let hash = Mutex(SHA256())
+
+    /// - Parameters:
+    ///   - idleTimeout: how long the host may send nothing.
+    ///   - onWrite: told whenever there is more of it in the file.
+    init(
+        _ connection: RegistryConnection,
+        _ digest: ImageDigest,
+        size: Int64,
+        path: String,
+        idleTimeout: Duration = .seconds(60),
+        clock: any WallClock,
+        onWrite: @escaping @Sendable () -> Void = {}
+    ) {
+        self.connection = connection
+        self.digest = digest
+        self.size = size
+        self.path = path
+        self.idleTimeout = idleTimeout
+        self.clock = clock
+        self.onWrite = onWrite
+    }
+
+    /// - Returns: the digest of what came, whatever was expected.
+    @discardableResult
+    func run() async throws -> ImageDigest {
+        var most: Int64 = 0
+        var fruitless = 0
+        while true {
+            do {
+                if try await self.attempt() { return ImageDigest(self.hash.withLock { $0.finalize() }) }
+                throw RuntimeError(.unavailable, "\(self.digest): unexpected EOF from the registry")
+            } catch let error as RuntimeError where error.code != .unavailable {
+                throw error
+            } catch let error as SyscallError {
+                // The disk's fault: nobody knows how much of the last piece is in the file.
+                throw error
+            } catch  where !Task.isCancelled {
+                let now = self.received.load(ordering: .relaxed)
+                fruitless = now > most ? 0 : fruitless + 1
+                most = max(most, now)
+                guard fruitless < Self.fruitlessMax else { throw error }
+                try await self.clock.sleep(for: Self.pause * (fruitless + 1))
+            }
+        }
+    }
+
+    /// Makes one download attempt; returns true if the blob is complete.
+    private func attempt() async throws -> Bool {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { try await self.receive() }
+            group.addTask { try await self.watch() }
+            defer { group.cancelAll() }
+            try await group.next()
+        }
+        return self.received.load(ordering: .relaxed) == self.size
+    }
+
+    private func receive() async throws {
+        let offset = self.received.load(ordering: .relaxed)
+        let (body, isPart) = try await self.connection.blob(self.digest, from: offset)
+        if !isPart {
+            self.received.store(0, ordering: .relaxed)
+            self.hash.withLock { $0 = SHA256() }
+        }
+        let file = try Descriptor(path: self.path, [.writeOnly, .create, isPart ? .append : .truncate])
+        var batch: [ByteBuffer] = []
+        var batchBytes = 0
+        do {
+            for try await chunk in body {
+                self.arrived.add(Int64(chunk.readableBytes), ordering: .relaxed)
+                batch.append(chunk)
+                batchBytes += chunk.readableBytes
+                guard self.received.load(ordering: .relaxed) + Int64(batchBytes) <= self.size else {
+                    throw RuntimeError(.corrupt, "content \(self.digest) exceeds its declared size")
+                }
+                guard batchBytes >= Self.batchBytes else { continue }
+                let full = batch
+                (batch, batchBytes) = ([], 0)
+                try await self.write(full, to: file)
+            }
+        } catch let error as TransportError {
+            // What came before it broke off need not come again.
+            try await self.write(batch, to: file)
+            throw error
+        }
+        try await self.write(batch, to: file)
+    }
+
+    private func write(_ chunks: [ByteBuffer], to file: Descriptor) async throws {
+        guard !chunks.isEmpty else { return }
+        try await BlockingWork.run {
+            for chunk in chunks {
+                try chunk.withUnsafeReadableBytes { bytes in
+                    try file.writeAll(bytes)
+                    self.hash.withLock { $0.update(bufferPointer: bytes) }
+                }
+                self.received.add(Int64(chunk.readableBytes), ordering: .relaxed)
+            }
+            file.startWriteback()
+        }
+        self.onWrite()
+    }
+
+    /// Throws once nothing has come for too long.
+    private func watch() async throws -> Never {
+        var seen: Int64 = -1
+        while true {
+            let now = self.arrived.load(ordering: .relaxed)
+            guard now != seen else {
+                throw RuntimeError(.unavailable, "\(self.digest): no download progress for \(self.idleTimeout)")
+            }
+            seen = now
+            try await self.clock.sleep(for: self.idleTimeout)
+        }
+    }
+}

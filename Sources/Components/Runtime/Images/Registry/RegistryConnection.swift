@@ -1,0 +1,139 @@
+internal import Core
+internal import Logging
+internal import NIOCore
+internal import Synchronization
+internal import Transport
+
+/// Fetches from one repository at one host (OCI distribution specification 1.1, pull).
+final class RegistryConnection: Sendable {
+    private static let manifestTypes = [
+        "application/vnd.oci.image.index.v1+json", "application/vnd.docker.distribution.manifest.list.v2+json",
+        "application/vnd.oci.image.manifest.v1+json", "application/vnd.docker.distribution.manifest.v2+json",
+    ]
+    private static let redirectsMax = 5
+    /// The timeout for a small response, from the request to its last byte.
+    private static let requestTimeout = Duration.seconds(60)
+
+    struct State {
+        var clients: [String: HTTPClient] = [:]
+        var authorization: String?
+    }
+
+    let host: RegistryHost
+    let reference: ImageReference
+    let credentials: RegistryCredentials?
+    private let logger: Logger
+    let state = Mutex(State())
+
+    init(_ host: RegistryHost, _ reference: ImageReference, credentials: RegistryCredentials?, logger: Logger) {
+        self.host = host
+        self.reference = reference
+        self.credentials = credentials
+        self.logger = logger
+        if case .token = credentials { self.state.withLock { $0.authorization = credentials?.authorization } }
+    }
+
+    /// A manifest or index, by tag or digest; the bytes have been checked against the digest if it is one.
+    func manifest(_ name: String) async throws -> [UInt8] {
+        let response = try await self.get("manifests/\(name)", accept: Self.manifestTypes, timeout: Self.requestTimeout)
+        let bytes: [UInt8]
+        do {
+            bytes = Array(try await response.body.collect(upTo: 4 << 20).readableBytesView)
+        } catch {
+            throw self.failure(at: self.host.root, error)
+        }
+        if let expected = ImageDigest(name), ImageDigest(of: bytes) != expected {
+            throw RuntimeError(.corrupt, "digest mismatch in the registry's response for \(expected)")
+        }
+        return bytes
+    }
+
+    /// A blob from an offset on, if the host can do that, or else whole: the answer says so. The caller looks after the
+    /// time.
+    func blob(_ digest: ImageDigest, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
+        let range = offset == 0 ? nil : "bytes=\(offset)-"
+        let response = try await self.get("blobs/\(digest)", accept: ["*/*"], range: range, timeout: nil)
+        return (response.body, response.status == 206)
+    }
+
+    /// Closes its connections.
+    func shutdown() async {
+        let clients = self.state.withLock { state in
+            defer { state.clients = [:] }
+            return Array(state.clients.values)
+        }
+        for client in clients { await client.shutdown() }
+    }
+
+    // MARK: requests
+
+    private func get(_ path: String, accept: [String], range: String? = nil, timeout: Duration?) async throws
+        -> HTTPClientResponse
+    {
+        let url = self.host.url("\(self.reference.repository)/\(path)", of: self.reference.registry)
+        var headers: HTTPHeaders = ["user-agent": "martlet"]
+        for type in accept { headers.append("accept", type) }
+        if let range { headers.append("range", range) }
+        var response = try await self.follow(url, plain: headers, timeout: timeout)
+        if response.status == 401 {
+            try await self.authenticate(response.headers.all("www-authenticate"), on: url)
+            response = try await self.follow(url, plain: headers, timeout: timeout)
+        }
+        if response.status == 200 || response.status == 206 && range != nil { return response }
+        throw await self.refusal(response, at: url)
+    }
+
+    private func follow(_ first: HTTPURL, plain: HTTPHeaders, timeout: Duration?) async throws
+        -> HTTPClientResponse
+    {
+        var url = first
+        for _ in 0...Self.redirectsMax {
+            var headers = plain
+            // What is for the registry, such as who we are, is not for the hosts that it sends us to.
+            if url.origin == first.origin {
+                for (name, value) in self.host.headers { headers.append(name, value) }
+                if let authorization = self.state.withLock({ $0.authorization }) {
+                    headers.set("authorization", authorization)
+                }
+            }
+            let response = try await self.send(url, headers, timeout: timeout)
+            guard (300...399).contains(response.status), let location = response.headers.first("location") else {
+                return response
+            }
+            guard let next = url.resolve(location), next.isSecure || !url.isSecure else {
+                throw RuntimeError(.unavailable, "\(self.reference): redirected to \(location)")
+            }
+            url = next
+        }
+        throw RuntimeError(.unavailable, "\(self.reference): too many redirects")
+    }
+
+    /// - Parameter form: makes it a POST.
+    func send(
+        _ url: HTTPURL,
+        _ headers: HTTPHeaders,
+        form: String? = nil,
+        timeout: Duration? = RegistryConnection.requestTimeout
+    ) async throws -> HTTPClientResponse {
+        let head = HTTPRequestHead(method: form == nil ? "GET" : "POST", path: url.path, headers: headers)
+        do {
+            let body = form.map { ByteBuffer(string: $0) }
+            return try await self.client(url).execute(head, body: body, timeout: timeout)
+        } catch {
+            throw self.failure(at: url, error)
+        }
+    }
+
+    private func client(_ url: HTTPURL) throws -> HTTPClient {
+        try self.state.withLock { state in
+            if let client = state.clients[url.origin] { return client }
+            var options = HTTPClientOptions()
+            options.version = .negotiated
+            let own = url.origin == self.host.root.origin ? self.host.tls : TLSClientConfiguration()
+            let tls = url.isSecure ? own : nil
+            let client = try HTTPClient(endpoint: url.endpoint, tls: tls, options: options, logger: self.logger)
+            state.clients[url.origin] = client
+            return client
+        }
+    }
+}

@@ -1,0 +1,59 @@
+internal import Core
+internal import Crypto
+internal import Documents
+internal import Linux
+
+/// A snapshot of the host network state that pods depend on: links, the gateway address and host port rules.
+struct HostNetwork {
+    private static let ipv6Suffix = " of IPv6"
+
+    private let links: HostLinks
+    /// The chains of nftables' tables `nat` that have rules; those of IPv6 with a suffix.
+    private let chains: Set<String>
+
+    /// - Parameter hasPorts: whether any pod has ports on the host.
+    init(hasPorts: Bool) throws(SyscallError) {
+        self.links = try HostLinks()
+        self.chains = hasPorts ? try Self.readChains() : []
+    }
+
+    /// Descriptions of the existing host network resources that a pod depends on. Any that is missing later was removed
+    /// by somebody.
+    /// - Parameter result: what the CNI plugins answered for the pod.
+    func anchors(of result: JSONValue, network: String, sandboxID: String) -> Set<String> {
+        var anchors: Set<String> = []
+        for interface in result["interfaces"]?.array ?? [] where (interface["sandbox"]?.string ?? "").isEmpty {
+            guard let name = interface["name"]?.string, let link = self.links.links[name], link.isUp else { continue }
+            anchors.insert(link.bridge.map { "link \(name) in \($0)" } ?? "link \(name)")
+        }
+        for address in (result["ips"]?.array ?? []).compactMap({ $0["gateway"]?.string })
+        where self.links.addresses.contains(address) {
+            anchors.insert("address \(address)")
+        }
+        let chain = Self.portChain(network: network, sandboxID: sandboxID)
+        for name in [chain, chain + Self.ipv6Suffix] where self.chains.contains(name) {
+            anchors.insert("chain \(name)")
+        }
+        return anchors
+    }
+
+    /// The chain in which the CNI portmap plugin forwards a pod's host ports, if iptables uses the nftables backend.
+    static func portChain(network: String, sandboxID: String) -> String {
+        let digits = Hexadecimal.encode(SHA512.hash(data: Array((network + sandboxID).utf8)))
+        // A chain's name has 28 letters at most.
+        return String(("CNI-DN-" + digits).prefix(28))
+    }
+
+    private static func readChains() throws(SyscallError) -> Set<String> {
+        var chains: Set<String> = []
+        // NFPROTO_IPV4 and NFPROTO_IPV6.
+        for (family, suffix) in [(2 as UInt8, ""), (10, Self.ipv6Suffix)] {
+            // NFT_MSG_GETRULE with `struct nfgenmsg`, NFTA_RULE_TABLE; NFTA_RULE_CHAIN.
+            let request = [family, 0, 0, 0] + Netlink.attribute(1, "nat")
+            for rule in try Netlink.ask(.netfilter, type: 10 << 8 | 7, request) {
+                if let name = NetlinkAttributes(rule.dropFirst(4)).text(2) { chains.insert(name + suffix) }
+            }
+        }
+        return chains
+    }
+}

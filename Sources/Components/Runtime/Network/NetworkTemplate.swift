@@ -1,0 +1,43 @@
+internal import Documents
+
+/// The CNI configuration that `martlet up` writes where nothing else configures the pod network.
+package enum NetworkTemplate {
+    /// The plugins that it names.
+    static let plugins = ["bridge", "host-local", "portmap"]
+
+    /// A bridge with addresses from one range per IP family, masquerading what leaves it, and host ports.
+    ///
+    /// `masquerades` is off where the service proxy's own rules do it, which need no iptables.
+    /// `dataDirectory` remembers which address is whose; it belongs into the state directory, so that a reset or a
+    /// reboot forgets it.
+    package static func bridge(
+        name: String = "martlet",
+        bridge: String = "martlet0",
+        podCIDRs: [String],
+        dataDirectory: String,
+        masquerades: Bool = true,
+        mtu: Int? = nil
+    ) throws -> [UInt8] {
+        var plugin: JSONObject = [
+            "type": .string("bridge"),
+            "bridge": .string(bridge),
+            "isGateway": .bool(true),
+            "ipMasq": .bool(masquerades),
+            "hairpinMode": .bool(true),
+            "ipam": .object([
+                "type": .string("host-local"),
+                "dataDir": .string(dataDirectory),
+                "ranges": .array(podCIDRs.map { .array([.object(["subnet": .string($0)])]) }),
+                "routes": .array(podCIDRs.map { .object(["dst": .string($0.contains(":") ? "::/0" : "0.0.0.0/0")]) }),
+            ]),
+        ]
+        if let mtu { plugin["mtu"] = .integer(Int64(mtu)) }
+        let ports: JSONValue = .object([
+            "type": .string("portmap"), "capabilities": .object(["portMappings": .bool(true)]),
+        ])
+        let list: JSONValue = .object([
+            "cniVersion": .string("1.0.0"), "name": .string(name), "plugins": .array([.object(plugin), ports]),
+        ])
+        return try JSONFile.encode(list)
+    }
+}

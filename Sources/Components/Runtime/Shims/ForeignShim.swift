@@ -1,0 +1,28 @@
+internal import Documents
+internal import Linux
+internal import RPC
+internal import Wire
+
+/// Support for containerd's shims, which unlike Martlet's need more than the Task service: a bundle for the pod, an
+/// event sink, and FIFOs for output, which Martlet's shim program then logs.
+enum ForeignShim {
+    /// The socket to which such a shim publishes events. The same information is fetched with `Wait` and `State`.
+    static func eventSocket(_ paths: RuntimePaths) -> String { paths.state + "/events.sock" }
+
+    /// A server that takes the events and does nothing with them: the shim does not start without one.
+    static func eventServer(_ paths: RuntimePaths) -> TTRPCServer {
+        let server = TTRPCServer(path: Self.eventSocket(paths))
+        server.register(ContainerdEventsTTRPC.EventsService.forward) { _, _ in Google.Empty() }
+        return server
+    }
+
+    /// Makes a pod's directory one that the shim starts in: with the annotation that all the pod's containers have, by
+    /// which the shim knows its own, and a file for what the shim itself says.
+    static func prepare(_ sandboxID: String, in directory: String) throws {
+        let bundle: JSONValue = .object([
+            "annotations": .object(["io.kubernetes.cri.sandbox-id": .string(sandboxID)])
+        ])
+        try JSONFile.write(bundle, to: directory + "/config.json", durable: false)
+        try Files.write([], to: directory + "/log", mode: 0o600)
+    }
+}

@@ -1,0 +1,417 @@
+package import Core
+internal import Documents
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// Gives pods their nodes: what kube-scheduler is.
+///
+/// State: `Mutex`. One task decides, one pod after the other; bindings are written in tasks of their own.
+package final class Scheduler: Sendable {
+    /// The scheduler's configuration.
+    package struct Configuration: Sendable {
+        /// Reaches the API server.
+        package var client: KubernetesClient
+        /// Profiles and extenders.
+        package var settings = SchedulerSettings()
+        /// The identity of this process in the leader election, or nil to run without an election.
+        package var leaderElectionIdentity: String?
+        /// The time source.
+        package var clock: any WallClock
+        /// Chooses between nodes that are equally good.
+        package var seed: UInt64
+        /// The logger for failures.
+        package var logger: Logger
+
+        /// The defaults for a cluster that `client` reaches.
+        package init(
+            client: KubernetesClient,
+            clock: any WallClock = SystemWallClock(),
+            seed: UInt64,
+            logger: Logger
+        ) {
+            self.client = client
+            self.clock = clock
+            self.seed = seed
+            self.logger = logger
+        }
+    }
+
+    /// Steps under way at a time: enough bindings for the store to commit many with one sync.
+    private static let stepsMax = 128
+
+    private let configuration: Configuration
+    private let informers: SharedInformers
+    /// By the names of the profiles, under which events are reported.
+    private let recorders: [String: EventRecorder]
+    private let wakeup = WakeupSignal()
+    private let machine: Mutex<SchedulerMachine>
+
+    /// A scheduler; nothing runs yet.
+    package init(_ configuration: Configuration) {
+        let (client, clock, logger) = (configuration.client, configuration.clock, configuration.logger)
+        self.configuration = configuration
+        self.machine = Mutex(SchedulerMachine(configuration.settings, seed: configuration.seed))
+        self.informers = SharedInformers(client: client, clock: clock, seed: configuration.seed, logger: logger)
+        self.recorders = Dictionary(
+            uniqueKeysWithValues: configuration.settings.profiles.keys.map {
+                ($0, EventRecorder(client: client, component: $0, clock: clock, logger: logger))
+            }
+        )
+        self.observePodsAndNodes()
+        self.observeStorage()
+        self.observeSelectors()
+        if configuration.settings.allocatesDevices { self.observeDevices() }
+    }
+
+    /// Runs until cancelled.
+    /// - Throws: `LeadershipLost` when another process has to take over.
+    package func run() async throws {
+        guard let identity = self.configuration.leaderElectionIdentity else { return try await self.runLoops() }
+        let elector = LeaderElector(
+            client: self.configuration.client,
+            name: self.configuration.settings.leaseName,
+            identity: identity,
+            clock: self.configuration.clock,
+            logger: self.configuration.logger
+        )
+        try await elector.run { try await self.runLoops() }
+    }
+
+    private func runLoops() async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("informers") { try await self.informers.run() }
+            for recorder in self.recorders.values { group.addPart("event recorder") { await recorder.run() } }
+            group.addPart("scheduling") {
+                let (extenders, logger) = (self.configuration.settings.extenders, self.configuration.logger)
+                try await Extenders.with(extenders, logger: logger) { await self.schedule(with: $0) }
+            }
+            try await group.next()
+        }
+    }
+
+    // MARK: Watching
+
+    private func observePodsAndNodes() {
+        let unfinished = "status.phase!=Succeeded,status.phase!=Failed"
+        let pods = InformerScope(CoreV1.Pod.resource, fieldSelector: unfinished)
+        // Such an extender is sent the victims whole.
+        if !self.configuration.settings.extenders.contains(where: { !$0.preemptVerb.isEmpty && !$0.isNodeCacheCapable })
+        {
+            self.informers.transform(pods) { CoreV1.Pod(underlying: $0).trimmedIfBound.underlying }
+        }
+        self.informers.onChange(pods) { [unowned self] change in
+            let old = change.old.map(CoreV1.Pod.init(underlying:))
+            guard let new = change.new, case let work = GuardedWork(scheduling: new), !work.isSkipped else {
+                // Only the name is read, so that the deletion of any pod gets through.
+                let key = ObjectKey(change.metadata)
+                let pod = ScheduledPod(
+                    CoreV1.Pod { ($0.metadata.namespace, $0.metadata.name) = (key.namespace, key.name) }
+                )
+                return self.update { $0.podChanged(from: nil, to: pod, isGone: true, now: $1) }
+            }
+            let pod = work.run { ScheduledPod(CoreV1.Pod(underlying: new)) }
+            self.update { machine, now in work.run { machine.podChanged(from: old, to: pod, isGone: false, now: now) } }
+        }
+        self.observe(CoreV1.Node.resource) { $0.nodeChanged(from: $1.old, to: $1.new, now: $1.now) }
+        self.observe(PolicyV1.PodDisruptionBudget.resource) { $0.budgetChanged($1.key, to: $1.new) }
+    }
+
+    private func observeStorage() {
+        func observe<Object>(
+            _ resource: GroupVersionResource,
+            _ set: @escaping @Sendable (ClusterState, Change<Object>) -> Void
+        ) {
+            self.observe(resource) { machine, change in machine.storageChanged(now: change.now) { set($0, change) } }
+        }
+        observe(CoreV1.PersistentVolumeClaim.resource) { $0.volumes.set($1.new, $1.key) }
+        observe(CoreV1.PersistentVolume.resource) { (cluster, change: Change<CoreV1.PersistentVolume>) in
+            cluster.volumes.set(change.new, named: change.key.name)
+        }
+        observe(StorageV1.StorageClass.resource) { $0.volumes.classes[$1.key.name] = $1.new }
+        observe(StorageV1.CSIDriver.resource) { $0.volumes.drivers[$1.key.name] = $1.new }
+        observe(StorageV1.CSIStorageCapacity.resource) { $0.volumes.capacities[$1.key] = $1.new }
+        observe(StorageV1.CSINode.resource) { $0.setVolumeLimits($1.new, named: $1.key.name) }
+        observe(StorageV1.VolumeAttachment.resource) { (cluster, change: Change<StorageV1.VolumeAttachment>) in
+            if let old = change.old { cluster.volumes.set(old, exists: false) }
+            if let new = change.new { cluster.volumes.set(new, exists: true) }
+        }
+    }
+
+    private func observeDevices() {
+        self.observe(ResourceV1beta1.ResourceClaim.resource) { $0.claimChanged($1.key, to: $1.new) }
+        self.observe(ResourceV1beta1.ResourceSlice.resource) {
+            (machine, change: Change<ResourceV1beta1.ResourceSlice>) in
+            machine.devicesChanged { $0.devices.inventory.replace(change.old, by: change.new) }
+        }
+        self.observe(ResourceV1beta1.DeviceClass.resource) { (machine, change: Change<ResourceV1beta1.DeviceClass>) in
+            machine.devicesChanged { $0.devices.classes[change.key.name] = change.new?.spec }
+        }
+    }
+
+    private func observeSelectors() {
+        /// Most changes of these objects leave the part that `read` gives as it is.
+        func observe<Object: TypedMessage, Part: Equatable & Sendable>(
+            _ resource: GroupVersionResource,
+            reading read: @escaping @Sendable (Object) -> Part?,
+            _ set: @escaping @Sendable (ClusterState, (key: ObjectKey, old: Part?, new: Part?)) -> Void
+        ) {
+            self.observe(resource) { (machine, change: Change<Object>) in
+                let (old, new) = (change.old.flatMap(read), change.new.flatMap(read))
+                if old != new { machine.selectionChanged { set($0, (change.key, old, new)) } }
+            }
+        }
+        observe(CoreV1.Namespace.resource, reading: \CoreV1.Namespace.metadata.labels) {
+            $0.setNamespace($1.key.name, labels: $1.new)
+        }
+        observe(CoreV1.Service.resource, reading: \CoreV1.Service.spec.selector) {
+            $0.selectors.serviceChanged($1.key, from: $1.old ?? [:], to: $1.new ?? [:])
+        }
+        observe(AppsV1.ReplicaSet.resource, reading: \AppsV1.ReplicaSet.spec.selector) {
+            $0.selectors.set($1.new, of: .init(kind: "ReplicaSet", key: $1.key))
+        }
+        observe(AppsV1.StatefulSet.resource, reading: \AppsV1.StatefulSet.spec.selector) {
+            $0.selectors.set($1.new, of: .init(kind: "StatefulSet", key: $1.key))
+        }
+        observe(CoreV1.ReplicationController.resource, reading: \CoreV1.ReplicationController.spec.selector) {
+            let selector = $1.new.map { labels in MetaV1.LabelSelector { $0.matchLabels = labels } }
+            $0.selectors.set(selector, of: .init(kind: "ReplicationController", key: $1.key))
+        }
+    }
+
+    private struct Change<Object: TypedMessage>: Sendable {
+        var key: ObjectKey
+        var old, new: Object?
+        var now: Instant
+    }
+
+    private func observe<Object>(
+        _ resource: GroupVersionResource,
+        _ input: @escaping @Sendable (inout SchedulerMachine, Change<Object>) -> Void
+    ) {
+        self.informers.onChange(InformerScope(resource)) { [unowned self] change in
+            // To the machine, a skipped object does not exist.
+            func visible(_ object: Message?) -> Object? {
+                object.flatMap { GuardedWork(scheduling: $0).isSkipped ? nil : Object(underlying: $0) }
+            }
+            let (key, old, new) = (ObjectKey(change.metadata), visible(change.old), visible(change.new))
+            guard let work = (new ?? old).map({ GuardedWork(scheduling: $0.underlying) }) else { return }
+            self.update { machine, now in work.run { input(&machine, Change(key: key, old: old, new: new, now: now)) } }
+        }
+    }
+
+    /// Gives the machine an input after which a step may be due.
+    private func update(_ input: @Sendable (inout SchedulerMachine, _ now: Instant) -> Void) {
+        let now = self.configuration.clock.steady()
+        self.machine.withLock { input(&$0, now) }
+        self.wakeup.signal()
+    }
+
+    // MARK: Deciding
+
+    private func schedule(with extenders: Extenders) async {
+        await self.informers.waitForSync()
+        await withTaskGroup(of: Void.self) { group in
+            var steps = 0
+            while !Task.isCancelled {
+                let now = self.configuration.clock.steady()
+                switch self.machine.withLock({ $0.step(now: now) }) {
+                case .wait(let until): await self.wakeup.wait(atMost: until - now, on: self.configuration.clock)
+                case .idle: await self.wakeup.wait()
+                case let step:
+                    group.addTask { await self.carryOut(step, extenders) }
+                    if steps < Self.stepsMax { steps += 1 } else { await group.next() }
+                }
+            }
+            group.cancelAll()
+        }
+    }
+
+    private func carryOut(_ step: SchedulerMachine.Step, _ extenders: Extenders) async {
+        switch step {
+        case .bind(let pod, let node): await self.bind(pod, to: node, extenders)
+        case .bindVolumes(let pod, let writes): await self.write(writes, for: pod)
+        case .reserveClaims(let pod, let node, let reservations): await self.write(reservations, for: pod, on: node)
+        case .deallocate(let claim): await self.deallocate(claim)
+        case .consultExtenders(let pod, let nodes):
+            let answer: Result<ExtenderVerdict, ExtenderError>
+            do { answer = .success(try await extenders.judge(nodes, for: pod)) } catch { answer = .failure(error) }
+            self.update { $0.extendersAnswered(answer, now: $1) }
+        case .vetPreemption(let pod, let diagnosis):
+            let vetted = await extenders.vetted(diagnosis, for: pod)
+            self.update { $0.extendersVetted(vetted, for: pod, now: $1) }
+        case .preempt(let pod, let candidate, let outdone, let diagnosis):
+            let isDone = await self.preempt(candidate, for: pod, outdone: outdone)
+            await self.report(pod, message: diagnosis.message, nominatedNode: isDone ? candidate.node : nil)
+            guard isDone else { return self.update { $0.preemptionFailed(for: pod, now: $1) } }
+            self.update { $0.didPreempt(for: pod, plugins: diagnosis.plugins, now: $1) }
+        case .report(let pod, let message, let withdrawsNomination):
+            await self.report(pod, message: message, nominatedNode: withdrawsNomination ? "" : nil)
+        case .reportError(let pod, let message): await self.report(pod, reason: "SchedulerError", message: message)
+        case .wait, .idle: return
+        }
+    }
+
+    // MARK: Writing
+
+    private func recorder(for pod: ScheduledPod) -> EventRecorder? {
+        self.recorders[pod.profileName]
+    }
+
+    private func bind(_ pod: ScheduledPod, to node: String, _ extenders: Extenders) async {
+        do {
+            if try await !extenders.bind(pod, to: node) { try await self.createBinding(of: pod, to: node) }
+            let message = "Successfully assigned \(pod.key) to \(node)"
+            self.recorder(for: pod)?.record(pod.pod, .normal, reason: "Scheduled", message: message)
+        } catch {
+            guard !Task.isCancelled else { return }
+            let isGone = (error as? StatusError)?.isNotFound ?? false
+            let message = error is ExtenderError ? "\(error)" : "running Bind plugin \"DefaultBinder\": \(error)"
+            self.update { $0.bindingFailed(of: pod, message: isGone ? nil : message, now: $1) }
+        }
+    }
+
+    private func createBinding(of pod: ScheduledPod, to node: String) async throws {
+        let binding = CoreV1.Binding {
+            $0.metadata.namespace = pod.key.namespace
+            $0.metadata.name = pod.key.name
+            $0.metadata.uid = pod.uid
+            $0.target.kind = "Node"
+            $0.target.name = node
+        }
+        try await self.configuration.client.create(
+            subresource: "binding",
+            of: CoreV1.Pod.self,
+            namespace: pod.key.namespace,
+            name: pod.key.name,
+            binding
+        )
+    }
+
+    private func write(_ writes: [ClaimPlan.Write], for pod: ScheduledPod) async {
+        for (place, write) in writes.enumerated() {
+            do {
+                switch write {
+                case .claim(let claim): try await self.configuration.client.update(claim)
+                case .volume(let volume): try await self.configuration.client.update(volume)
+                }
+            } catch {
+                return self.update {
+                    $0.volumeWritesFailed(Array(writes[place...]), for: pod, error: "\(error)", now: $1)
+                }
+            }
+        }
+    }
+
+    private func write(_ reservations: [ClaimReservation], for pod: ScheduledPod, on node: String) async {
+        var written: [ResourceV1beta1.ResourceClaim] = []
+        var failure: String?
+        do {
+            for reservation in reservations {
+                written.append(try await reservation.write(for: pod.pod, with: self.configuration.client))
+            }
+        } catch {
+            failure = "\(error)"
+        }
+        self.update { [written, failure] in
+            $0.didReserveClaims(reservations, for: pod, on: node, written: written, error: failure, now: $1)
+        }
+    }
+
+    private func deallocate(_ claim: ResourceV1beta1.ResourceClaim) async {
+        do {
+            try await self.configuration.client.updateStatus(claim)
+        } catch {
+            // The pod's next attempt sees the claim as it is then.
+            self.configuration.logger.debug("failed to deallocate ResourceClaim", metadata: [LogKey.error: "\(error)"])
+        }
+    }
+
+    /// Ends the pods that are in another's way. False when that failed, so that the next attempt has to see.
+    private func preempt(_ candidate: PreemptionCandidate, for pod: ScheduledPod, outdone: [CoreV1.Pod]) async -> Bool {
+        do {
+            for victim in candidate.victims { try await self.end(victim, for: pod, on: candidate.node) }
+            for other in outdone {
+                try await self.patchStatus(
+                    other,
+                    ["metadata": ["uid": .string(other.metadata.uid)], "status": ["nominatedNodeName": .null]]
+                )
+            }
+            return true
+        } catch {
+            self.configuration.logger.warning(
+                "preemption failed",
+                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
+            )
+            return false
+        }
+    }
+
+    private func end(_ victim: ScheduledPod, for pod: ScheduledPod, on node: String) async throws {
+        let (key, name) = (victim.key, pod.pod.spec.schedulerName)
+        do {
+            if !PreemptionCondition.isSet(on: victim.pod) {
+                let patch = PreemptionCondition.patch(
+                    victim.pod,
+                    schedulerName: name,
+                    now: self.configuration.clock.now()
+                )
+                try await self.patchStatus(victim.pod, patch)
+            }
+            try await self.configuration.client.delete(CoreV1.Pod.self, namespace: key.namespace, name: key.name)
+        } catch let error as StatusError where error.isNotFound {
+            return
+        }
+        let message = "Preempted by pod \(pod.uid) on node \(node)"
+        self.recorder(for: pod)?.record(victim.pod, .normal, reason: "Preempted", message: message)
+    }
+
+    private func patchStatus(_ pod: CoreV1.Pod, _ patch: JSONValue) async throws {
+        _ = try await self.configuration.client.patch(
+            CoreV1.Pod.self,
+            namespace: pod.metadata.namespace,
+            name: pod.metadata.name,
+            patchType: .strategicMerge,
+            bytes: patch.encoded,
+            subresource: "status"
+        )
+    }
+
+    /// Tells the pod's owner why it waits: as an event, and in its status when the reason has changed.
+    /// - Parameter nominatedNode: where room is being made for it, empty where nowhere any more; nil: as before.
+    private func report(
+        _ pod: ScheduledPod,
+        reason: String = "Unschedulable",
+        message: String,
+        nominatedNode: String? = nil
+    ) async {
+        self.recorder(for: pod)?.record(pod.pod, .warning, reason: "FailedScheduling", message: message)
+        let (client, now) = (self.configuration.client, self.configuration.clock.now())
+        func write(over current: CoreV1.Pod) async throws {
+            guard current.metadata.uid == pod.uid, current.spec.nodeName.isEmpty else { return }
+            var updated = PodScheduledCondition.updated(current, reason: reason, message: message, now: now) ?? current
+            if let nominatedNode { updated.status.nominatedNodeName = nominatedNode }
+            if updated.status != current.status { try await client.updateStatus(updated) }
+        }
+        do {
+            do {
+                try await write(over: pod.pod)
+            } catch let error as StatusError where error.isConflict {
+                try await write(over: client.get(CoreV1.Pod.self, namespace: pod.key.namespace, name: pod.key.name))
+            }
+        } catch {
+            // The pod has gone meanwhile, or the next attempt will say so.
+            self.configuration.logger.debug(
+                "failed to update PodScheduled condition",
+                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
+            )
+        }
+    }
+}
+
+extension GuardedWork {
+    /// The scheduler's work on an object.
+    init(scheduling object: Message) { self.init("scheduler", on: object) }
+}

@@ -1,0 +1,223 @@
+internal import Core
+internal import KubernetesAPI
+package import KubernetesClient
+package import Logging
+internal import Synchronization
+internal import Wire
+
+/// Runs one controller: queues its work, carries out its writes, records its events, and tries again what failed.
+///
+/// State: `Mutex`. Work on one key is never done twice at a time.
+package final class ControllerRunner<C: Controller>: Sendable {
+    /// Keys worked on at a time.
+    static var workersMax: Int { 8 }
+    /// The longest sleep: a clock that was set meanwhile, or stood still while the machine slept, is noticed by then.
+    private static var sleepMax: Duration { .seconds(60) }
+
+    private let controller: C
+    /// The resource of the first watch, whose objects an `ObjectKey` stands for.
+    private let resource: GroupVersionResource?
+    private let informers: SharedInformers
+    private let executor: WriteExecutor
+    private let recorder: EventRecorder
+    private let provider: ProviderClient?
+    private let clock: any WallClock
+    private let logger: Logger
+    private let wakeup = WakeupSignal()
+    private let queue = Mutex(WorkQueue<C.Key>())
+
+    /// Registers with the informers, which must not run yet.
+    package init(
+        _ controller: C,
+        client: KubernetesClient,
+        informers: SharedInformers,
+        recorder: EventRecorder,
+        provider: ProviderClient? = nil,
+        clock: any WallClock,
+        logger: Logger
+    ) {
+        self.controller = controller
+        self.informers = informers
+        self.executor = WriteExecutor(client: client, informers: informers)
+        self.recorder = recorder
+        self.provider = provider
+        self.clock = clock
+        self.logger = logger
+        let watches = controller.watches
+        self.resource = watches.first?.resource
+        for watch in watches {
+            let handler: SharedInformers.CustomHandler = { [unowned self] resource, change in
+                guard let work = change.latest.map({ GuardedWork(C.name, on: $0) }) else { return }
+                guard change.new == nil || !work.isSkipped else { return }
+                let keys = self.informers.withWorld { world in work.run { watch.keys(resource, change, world) } }
+                self.enqueue(keys)
+            }
+            guard let resource = watch.resource else {
+                informers.onCustomChange(indexes: watch.indexes, handler)
+                continue
+            }
+            let scope = InformerScope(resource)
+            informers.require(scope, indexes: watch.indexes)
+            informers.onChange(scope) { handler(resource, $0) }
+        }
+    }
+
+    /// Works until cancelled.
+    package func run() async {
+        await self.informers.waitForSync()
+        await withTaskGroup(of: Void.self) { group in
+            var workers = 0
+            while !Task.isCancelled {
+                let now = self.clock.now()
+                switch self.queue.withLock({ $0.next(now: now) }) {
+                case .key(let key):
+                    if workers == Self.workersMax {
+                        await group.next()
+                        workers -= 1
+                    }
+                    workers += 1
+                    group.addTask { await self.work(on: key) }
+                case .wait(let until):
+                    await self.wakeup.wait(atMost: min(until - now, Self.sleepMax), on: self.clock)
+                case .idle:
+                    await self.wakeup.wait()
+                }
+            }
+            group.cancelAll()
+        }
+    }
+
+    private func enqueue(_ keys: [C.Key]) {
+        guard !keys.isEmpty else { return }
+        self.queue.withLock { queue in
+            for key in keys { queue.add(key) }
+        }
+        self.wakeup.signal()
+    }
+
+    private func work(on key: C.Key) async {
+        let now = self.clock.now()
+        let decision = await self.decide(key, now: now)
+        self.report(decision, on: key)
+        do {
+            try await self.execute(decision)
+            self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
+        } catch {
+            if !Task.isCancelled {
+                self.logger.debug(
+                    "reconcile failed, requeuing",
+                    metadata: [LogKey.name: "\(key)", LogKey.error: "\(error)"]
+                )
+            }
+            self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
+        }
+    }
+
+    /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
+    func decide(_ key: C.Key, now: Instant) async -> Reconciliation {
+        let controller = self.controller
+        var work = GuardedWork(C.name, key: "")
+        var decision = controller.withTurn {
+            self.informers.withWorld { world in
+                work = self.guardedWork(on: key, in: world)
+                guard !work.isSkipped else {
+                    var skip = Reconciliation()
+                    skip.requeue(at: now + Quarantine.retryInterval)
+                    return skip
+                }
+                return work.run {
+                    work.passFailPoint()
+                    return controller.reconcile(key, world, now: now)
+                }
+            }
+        }
+        while let inquiry = decision.inquiry {
+            self.report(decision, on: key)
+            decision = await self.answer(inquiry, as: work)
+        }
+        return decision
+    }
+
+    private func guardedWork(on key: C.Key, in world: borrowing World) -> GuardedWork {
+        let subject: (resource: GroupVersionResource, key: ObjectKey)? =
+            if let key = key as? ObjectKey { self.resource.map { ($0, key) } } else {
+                (key as? any ResourceKey)?.subject
+            }
+        guard let subject, let object = world[subject.resource][subject.key] else {
+            return GuardedWork(C.name, key: "\(key)")
+        }
+        return GuardedWork(C.name, on: object)
+    }
+
+    private func answer(_ inquiry: Inquiry, as work: GuardedWork) async -> Reconciliation {
+        switch inquiry {
+        case .api(let requests, let decide):
+            var answers: [Inquiry.Answer] = []
+            for request in requests {
+                do {
+                    answers.append(.success(try await self.executor.client.json(request)))
+                } catch {
+                    answers.append(.failure(error))
+                }
+            }
+            return work.run { decide(answers) }
+        case .provider(let calls, let decide):
+            // A call that was cancelled says nothing of the provider.
+            guard let answers = await self.provider?.answers(to: calls), !Task.isCancelled else {
+                return Reconciliation()
+            }
+            return work.run { decide(answers) }
+        }
+    }
+
+    private func report(_ decision: Reconciliation, on key: C.Key) {
+        for event in decision.events { self.record(event) }
+        guard let warning = decision.warning else { return }
+        self.logger.warning("reconcile failed", metadata: [LogKey.name: "\(key)", LogKey.error: "\(warning)"])
+    }
+
+    private func execute(_ decision: Reconciliation) async throws {
+        do {
+            for write in decision.writes { try await self.execute(write) }
+            if let failure = decision.failure { throw WriteExecutor.NotYet(description: failure) }
+        } catch {
+            // Why the work could not be done is worth knowing; that this could not be told either is not.
+            if !Task.isCancelled, let write = decision.conclusion?("\(error)") { try? await self.execute(write) }
+            throw error
+        }
+        if let write = decision.conclusion?(nil) { try await self.execute(write) }
+    }
+
+    private func execute(_ write: Write) async throws {
+        do {
+            let name = try await self.executor.execute(write.action)
+            if let event = write.onSuccess { self.record(event, name: name) }
+        } catch let error as StatusError where write.tolerates(error) {
+            return
+        } catch {
+            if let event = write.onFailure { self.record(event, error: error) }
+            throw error
+        }
+    }
+
+    private func finish(_ key: C.Key, decidedAt: Instant, requeueAt: Instant?, failed: Bool) {
+        let now = self.clock.now()
+        self.queue.withLock { queue in
+            if failed { queue.addRateLimited(key, now: now) } else { queue.forget(key) }
+            // By a clock that was set back meanwhile the moment may be years away.
+            if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }
+            queue.finish(key)
+        }
+        self.wakeup.signal()
+    }
+
+    private func record(_ event: EventNote, name: String = "", error: (any Error)? = nil) {
+        let message =
+            switch event.suffix {
+            case .nothing: event.message
+            case .name: event.message + name
+            case .error: event.message + (error.map { "\($0)" } ?? "")
+            }
+        self.recorder.record(event.object, event.type, reason: event.reason, message: message)
+    }
+}

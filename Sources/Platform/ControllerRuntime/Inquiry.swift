@@ -1,0 +1,50 @@
+package import Documents
+package import KubernetesAPI
+package import KubernetesClient
+internal import Wire
+
+/// Requests that have to come before a decision, for what no informer holds. Each case derives the reconciliation,
+/// which may inquire again, from the answers; they are in the order of the requests.
+package enum Inquiry: Sendable {
+    /// The JSON of an answer, or the reason why there is none.
+    package typealias Answer = Result<JSONValue, any Error>
+
+    /// Reads from the API server: scales, metrics and access reviews.
+    case api([APIRequest], decide: @Sendable ([Answer]) -> Reconciliation)
+    /// Calls to the cloud provider, made concurrently.
+    case provider([ProviderCall], decide: @Sendable ([ProviderCall.Answer]) -> Reconciliation)
+}
+
+extension Reconciliation {
+    /// A decision that waits for the answers to requests.
+    package init(asking requests: [APIRequest], then decide: @escaping @Sendable ([Inquiry.Answer]) -> Reconciliation) {
+        self.init()
+        self.inquiry = .api(requests, decide: decide)
+    }
+}
+
+extension APIRequest {
+    /// A request for the `scale` subresource of an object of any kind.
+    package static func scale(_ verb: APIVerb = .get, of key: ObjectKey, in resource: GroupVersionResource)
+        -> APIRequest
+    {
+        APIRequest(verb, resource, namespace: key.namespace.nonEmpty, name: key.name, subresource: "scale")
+    }
+
+    /// A SubjectAccessReview, which asks whether a user may do something.
+    package static func review(_ question: AuthorizationV1.SubjectAccessReviewSpec) -> APIRequest {
+        var request = APIRequest(.create, AuthorizationV1.SubjectAccessReview.resource)
+        request.setBody(json: AuthorizationV1.SubjectAccessReview { $0.spec = question }.underlying.jsonValue)
+        return request
+    }
+}
+
+extension Inquiry.Answer {
+    /// The answer to `APIRequest.review`; false if there is none.
+    package var isAllowed: Bool { (try? self.get())?["status"]?["allowed"] == true }
+
+    /// The answer to `APIRequest.scale`.
+    package var scale: Result<AutoscalingV1.Scale, any Error> {
+        Result<AutoscalingV1.Scale, any Error> { try AutoscalingV1.Scale(json: self.get().encoded) }
+    }
+}

@@ -1,0 +1,31 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+package import Wire
+
+extension MetaV1.ObjectMeta {
+    /// The object is being deleted.
+    package var isDeleting: Bool { self.deletionTimestamp != nil }
+}
+
+extension MetaV1.OwnerReference {
+    /// A reference to the object that manages others.
+    package init(controller owner: some TypedMessage) {
+        let metadata = owner.objectMeta
+        let kind = type(of: owner).groupVersionKind
+        self.init {
+            $0.apiVersion = kind.apiVersion
+            $0.kind = kind.kind
+            $0.name = metadata.name
+            $0.uid = metadata.uid
+            $0.controller = true
+            $0.blockOwnerDeletion = true
+        }
+    }
+
+    /// The owner is of a kind, in whatever version.
+    package func isOwner<T: TypedMessage>(ofKind type: T.Type) -> Bool {
+        let kind = T.groupVersionKind
+        return self.kind == kind.kind
+            && GroupVersionKind(apiVersion: self.apiVersion, kind: self.kind).group == kind.group
+    }
+}

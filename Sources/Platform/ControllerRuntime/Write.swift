@@ -1,0 +1,103 @@
+package import Documents
+package import KubernetesAPI
+package import KubernetesClient
+package import Wire
+
+/// One change to be made through the API, and what to tell about it.
+package struct Write: Hashable, Sendable {
+    /// The change.
+    package enum Action: Hashable, Sendable {
+        case create(Message)
+        case update(Message)
+        case updateStatus(Message)
+        /// Replaces another part of an object: `finalize`.
+        case updateSubresource(Message, String)
+        /// Replaces the `scale` subresource of an object of any kind, as it was read.
+        case updateScale(GroupVersionResource, AutoscalingV1.Scale)
+        /// Changes an object of any kind by a JSON merge patch.
+        case patch(GroupVersionResource, ObjectKey, JSONValue)
+        /// Changes an object's status by a strategic merge patch.
+        case patchStatus(GroupVersionResource, ObjectKey, JSONValue)
+        /// Makes a cluster-scoped object of a custom resource.
+        case createCustom(GroupVersionResource, JSONValue)
+        /// Changes the status of an object of a custom resource by a JSON merge patch.
+        case patchCustomStatus(GroupVersionResource, ObjectKey, JSONValue)
+        case delete(GroupVersionResource, ObjectKey, DeleteOptions)
+        /// Deletes all objects of a resource in a namespace.
+        case deleteAll(GroupVersionResource, namespace: String)
+        /// Goes on only if the server has no object of a resource in a namespace.
+        case requireNone(GroupVersionResource, namespace: String)
+        /// Goes on only if the server has no such object of this uid; of an empty one: none of this name.
+        case requireGone(GroupVersionResource, ObjectKey, uid: String)
+        /// Goes on only if the server has no other version of an object than this one; of an empty one: no object.
+        case requireVersion(GroupVersionResource, ObjectKey, String)
+    }
+
+    /// The action to perform.
+    package var action: Action
+    /// The event to record on success.
+    package var onSuccess: EventNote?
+    /// The event to record if the write is rejected.
+    package var onFailure: EventNote?
+    /// Refusals that mean that there is nothing left to do.
+    package var tolerated: Set<StatusReason> = []
+
+    /// Describes a change.
+    package init(_ action: Action, onSuccess: EventNote? = nil, onFailure: EventNote? = nil) {
+        self.action = action
+        self.onSuccess = onSuccess
+        self.onFailure = onFailure
+    }
+
+    /// Makes an object.
+    package static func create(
+        _ object: some TypedMessage,
+        onSuccess: EventNote? = nil,
+        onFailure: EventNote? = nil
+    ) -> Write {
+        Write(.create(object.underlying), onSuccess: onSuccess, onFailure: onFailure)
+    }
+
+    /// Replaces an object as it was read.
+    package static func update(_ object: some TypedMessage) -> Write { Write(.update(object.underlying)) }
+
+    /// Replaces the status of an object as it was read.
+    package static func updateStatus(_ object: some TypedMessage) -> Write { Write(.updateStatus(object.underlying)) }
+
+    /// Deletes an object, if it is still the one that was read.
+    package static func delete<T: TypedMessage>(
+        _ object: T,
+        propagation: DeleteOptions.Propagation? = nil,
+        gracePeriodSeconds: Int64? = nil,
+        onSuccess: EventNote? = nil,
+        onFailure: EventNote? = nil
+    ) -> Write {
+        let metadata = object.objectMeta
+        let options = DeleteOptions(
+            propagation: propagation,
+            uid: metadata.uid,
+            gracePeriodSeconds: gracePeriodSeconds
+        )
+        var write = Write(
+            .delete(T.resource, ObjectKey(metadata), options),
+            onSuccess: onSuccess,
+            onFailure: onFailure
+        )
+        write.tolerated = [.notFound]
+        return write
+    }
+
+    /// True if the error means that there is nothing left to do. An object rejected by a terminating namespace would be
+    /// deleted with it.
+    func tolerates(_ error: StatusError) -> Bool {
+        self.tolerated.contains(error.reason) || (self.tolerated.contains(.notFound) && error.isOfFormerObject)
+            || error.isNamespaceTerminating
+    }
+
+    /// The same write, content with these refusals.
+    package func tolerating(_ reasons: StatusReason...) -> Write {
+        var write = self
+        write.tolerated.formUnion(reasons)
+        return write
+    }
+}

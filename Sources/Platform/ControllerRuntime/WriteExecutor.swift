@@ -1,0 +1,172 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// Carries out writes, and tells the informers what came of them.
+struct WriteExecutor: Sendable {
+    let client: KubernetesClient
+    let informers: SharedInformers
+
+    /// A precondition of the writes after it does not hold yet.
+    struct NotYet: Error, CustomStringConvertible {
+        var description: String
+    }
+
+    /// The name of the object that was written.
+    func execute(_ action: Write.Action) async throws -> String {
+        switch action {
+        case .create(let object):
+            let (resource, key) = try Self.place(of: object)
+            let created = try await self.client.create(object, in: resource, namespace: key.namespace.nonEmpty)
+            return self.observe(created, resource)
+        case .update(let object):
+            return try await self.update(object, subresource: nil)
+        case .updateStatus(let object):
+            return try await self.update(object, subresource: "status")
+        case .updateSubresource(let object, let subresource):
+            return try await self.update(object, subresource: subresource)
+        case .updateScale(let resource, let scale):
+            // In JSON, which the scale of every kind takes.
+            var request = APIRequest.scale(.update, of: ObjectKey(scale.metadata), in: resource)
+            request.setBody(json: scale.underlying.jsonValue)
+            _ = try await self.client.json(request)
+            return scale.metadata.name
+        case .patch(let resource, let key, let patch):
+            let namespace = key.namespace.nonEmpty
+            let bytes = patch.encoded
+            let patched = try await self.client.patch(
+                resource,
+                namespace: namespace,
+                name: key.name,
+                type: .merge,
+                bytes: bytes
+            )
+            return self.observe(patched, resource)
+        case .patchStatus(let resource, let key, let patch):
+            let patched = try await self.client.patch(
+                resource,
+                namespace: key.namespace.nonEmpty,
+                name: key.name,
+                type: .strategicMerge,
+                bytes: patch.encoded,
+                subresource: "status"
+            )
+            return self.observe(patched, resource)
+        case .createCustom(let resource, let object):
+            return try await self.send(object, by: APIRequest(.create, resource))
+        case .patchCustomStatus(let resource, let key, let patch):
+            var request = APIRequest(.patch(.merge), resource, namespace: key.namespace.nonEmpty, name: key.name)
+            request.subresource = "status"
+            return try await self.send(patch, by: request)
+        case .delete(let resource, let key, let options):
+            try await self.delete(resource, key: key, options: options)
+            return key.name
+        case .deleteAll(let resource, let namespace):
+            try await self.client.deleteCollection(resource, namespace: namespace)
+            return ""
+        case .requireNone(let resource, let namespace):
+            try await self.requireNone(resource, namespace)
+            return ""
+        case .requireGone(let resource, let key, let uid):
+            try await self.requireGone(resource, key: key, uid: uid)
+            return key.name
+        case .requireVersion(let resource, let key, let version):
+            try await self.requireVersion(version, resource: resource, key: key)
+            return key.name
+        }
+    }
+
+    private func send(_ body: JSONValue, by request: APIRequest) async throws -> String {
+        var request = request
+        request.setBody(json: body)
+        return try await self.client.json(request)["metadata"]?["name"]?.string ?? ""
+    }
+
+    private func update(_ object: Message, subresource: String?) async throws -> String {
+        let (resource, key) = try Self.place(of: object)
+        let updated = try await self.client.update(
+            object,
+            in: resource,
+            namespace: key.namespace.nonEmpty,
+            name: key.name,
+            subresource: subresource
+        )
+        // A namespace whose finalizer is off is gone, though the answer shows it.
+        guard subresource != "finalize" else { return key.name }
+        return self.observe(updated, resource)
+    }
+
+    private func delete(_ resource: GroupVersionResource, key: ObjectKey, options: DeleteOptions) async throws {
+        let namespace = key.namespace.nonEmpty
+        let uid = options.uid ?? ""
+        let answer: Message
+        do {
+            answer = try await self.client.delete(resource, namespace: namespace, name: key.name, options)
+        } catch let error as StatusError where error.isNotFound {
+            self.informers.observe(deleted: key, uid: uid, in: resource)
+            throw error
+        }
+        guard answer.schema.metadata == "object" else {
+            return self.informers.observe(deleted: key, uid: uid, in: resource)
+        }
+        let metadata: MetaV1.ObjectMeta = answer[1]
+        let isKept = !metadata.finalizers.isEmpty || (metadata.deletionGracePeriodSeconds ?? 0) > 0
+        if metadata.deletionTimestamp != nil, isKept {
+            self.informers.observe(written: answer, in: resource)
+        } else {
+            self.informers.observe(deleted: key, uid: uid, in: resource)
+        }
+    }
+
+    private func requireNone(_ resource: GroupVersionResource, _ namespace: String) async throws {
+        var options = ListOptions()
+        options.limit = 1
+        let list = try await self.client.list(resource, namespace: namespace, options)
+        guard list.items.isEmpty else { throw NotYet(description: "\(resource.groupResource) remain in \(namespace)") }
+    }
+
+    private func requireGone(_ resource: GroupVersionResource, key: ObjectKey, uid: String) async throws {
+        do {
+            let found = try await self.client.get(resource, namespace: key.namespace.nonEmpty, name: key.name)
+            let metadata: MetaV1.ObjectMeta = found[1]
+            if uid.isEmpty || metadata.uid == uid {
+                throw NotYet(description: "\(resource.groupResource) \(key) exists")
+            }
+        } catch let error as StatusError where error.isNotFound {
+            return
+        }
+    }
+
+    /// The informers ask: a controller's own account may write what it decides, not read all that it decides from.
+    private func requireVersion(_ version: String, resource: GroupVersionResource, key: ObjectKey) async throws {
+        let metadata: MetaV1.ObjectMeta? = try await self.informers.refresh(key, in: resource).map { $0[1] }
+        guard metadata?.resourceVersion ?? "" == version else {
+            throw NotYet(description: "\(resource.groupResource) \(key) has changed")
+        }
+    }
+
+    private func observe(_ object: Message, _ resource: GroupVersionResource) -> String {
+        let metadata: MetaV1.ObjectMeta = object[1]
+        // A write that takes off the last finalizer ends the object, so its answer shows what is no more. Pods and
+        // namespaces have other reasons to stay.
+        let staysWithoutFinalizer = resource == CoreV1.Pod.resource || resource == CoreV1.Namespace.resource
+        if metadata.deletionTimestamp == nil || !metadata.finalizers.isEmpty || staysWithoutFinalizer {
+            self.informers.observe(written: object, in: resource)
+        }
+        return metadata.name
+    }
+
+    private static func place(of object: Message) throws -> (GroupVersionResource, ObjectKey) {
+        let kind = GroupVersionKind(
+            group: object.schema.group ?? "",
+            version: object.schema.version ?? "",
+            kind: object.schema.shortName
+        )
+        guard let definition = ResourceRegistry.known(kind) else {
+            throw ClientError(.unknownResource, "no resource serves \(kind)")
+        }
+        let metadata: MetaV1.ObjectMeta = object[1]
+        return (definition.groupVersionResource, ObjectKey(metadata))
+    }
+}
