@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Clusters that are started from a configuration file.

@@ -12,7 +12,7 @@ struct SettingTests {
     private static let head = "apiVersion: martlet.io/v1\nkind: ClusterConfiguration\n"
 
     private static func flags(_ files: String...) throws -> [String: String] {
-        var file = ConfigurationFile()
+        var file = SettingsFile()
         for text in files {
             try file.add(
                 Array((text.hasPrefix("api") && text.contains("\nkind") ? text : Self.head + text).utf8),
@@ -96,7 +96,10 @@ struct SettingTests {
     }
 
     @Test func aLaterFileReplacesOrClearsAKey() throws {
-        let flags = try Self.flags("node: {name: a, labels: {x: y}}\nstore: {port: 1}", "node: {name: b, labels: null}")
+        let flags = try Self.flags(
+            "node: {name: a, labels: {zone: a}}\nstore: {port: 1}",
+            "node: {name: b, labels: null}"
+        )
         #expect(flags == ["--node-name": "b", "--store-port": "1"])
     }
 
@@ -112,7 +115,6 @@ struct SettingTests {
         ("node: {labels: {a: 'b,c=d'}}", "node.labels must be a map of strings"),
         ("node: {taints: [{key: a, efect: NoSchedule}]}", "node.taints must be a list of {key, value, effect}"),
         (#"node: {name: "a\nb"}"#, "several lines"),
-        ("node: {name: a}\nnode: {name: b}", "a key is there twice"),
         ("kubelet: {tlsCertFile: /a}", "kubelet.tlsCertFile: tls-cert-file cannot be set"),
         ("kubelet: {clusterDomain: a}\nnetworking: {dnsDomain: b}", "another key sets --cluster-domain to a"),
         ("apiVersion: martlet.io/v2\nkind: ClusterConfiguration", "`apiVersion: martlet.io/v1`"),

@@ -11,10 +11,10 @@ struct ClusterFlags: ParsableArguments {
     ]
 
     @Option(help: "Directory for persistent data, which must survive a reboot.")
-    var dataDir = ConfigurationFile.dataDirectory
+    var dataDir = SettingsFile.dataDirectory
 
     @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
-    var stateDir = ConfigurationFile.stateDirectory
+    var stateDir = SettingsFile.stateDirectory
 
     @Option(help: "Path to write the admin kubeconfig to.")
     var kubeconfig = ClusterOptions.defaultKubeconfigPath

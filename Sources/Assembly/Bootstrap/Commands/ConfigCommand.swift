@@ -8,7 +8,7 @@ struct ConfigCommand: AsyncParsableCommand {
         commandName: "config",
         abstract: "Show, check and explain the settings.",
         discussion: """
-            Settings come from \(ConfigurationFile.defaultPath), from the files in \(ConfigurationFile.defaultPath).d, \
+            Settings come from \(SettingsFile.defaultPath), from the files in \(SettingsFile.defaultPath).d, \
             and from flags. What was set stays set until it is changed, in either way.
 
             Examples:
@@ -60,7 +60,7 @@ struct ConfigCommand: AsyncParsableCommand {
 
         /// The lines of a configuration file with these values, and after each its source as a comment.
         static func yaml(_ values: [String: String], source: (_ flag: String) -> String?) -> [String] {
-            var lines = ["apiVersion: \(ConfigurationFile.apiVersion)", "kind: \(ConfigurationFile.kind)"]
+            var lines = ["apiVersion: \(SettingsFile.apiVersion)", "kind: \(SettingsFile.kind)"]
             var open: ArraySlice<Substring> = []
             let settings = Setting.all.map { (keys: $0.path.split(separator: "."), setting: $0) }
             for (keys, setting) in settings.sorted(by: { $0.keys.lexicographicallyPrecedes($1.keys) }) {
@@ -95,7 +95,7 @@ struct ConfigCommand: AsyncParsableCommand {
                 throw configuration.explaining(error)
             }
             for remark in configuration.remarks { Console().line("Note: \(remark)") }
-            let files = try configuration.filePath.map(ConfigurationFile.files) ?? []
+            let files = try configuration.filePath.map(SettingsFile.files) ?? []
             Console().line("The settings are valid (\(files.isEmpty ? "no file" : files.joined(separator: ", "))).")
         }
     }

@@ -13,7 +13,7 @@ struct ImageCommand: AsyncParsableCommand {
     /// The flags that locate the image store.
     struct Flags: ParsableArguments {
         @Option(help: "The cluster's data directory.")
-        var dataDir = ConfigurationFile.dataDirectory
+        var dataDir = SettingsFile.dataDirectory
 
         /// The node's image store, or that of each local node.
         func stores() throws -> [ImageStore] {

@@ -9,7 +9,7 @@ internal import Linux
 struct NodeFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Configuration file; by default \(ConfigurationFile.defaultPath). See `martlet config explain`.",
+            "Configuration file; by default \(SettingsFile.defaultPath). See `martlet config explain`.",
             valueName: "file"
         )
     )

@@ -4,7 +4,7 @@ internal import Glibc
 
 /// The flag that finds a node which has been started on this machine; all else is known from its last start.
 struct InstalledNode: ParsableArguments {
-    @Option(help: "The node's data directory.") var dataDir = ConfigurationFile.dataDirectory
+    @Option(help: "The node's data directory.") var dataDir = SettingsFile.dataDirectory
 
     func options() throws -> ClusterOptions { try Self.options(in: self.dataDir) }
 

@@ -22,7 +22,7 @@ struct ClusterConfiguration: Sendable {
     /// The role that the machine has had so far.
     let savedRole: NodeRole
     let commandLine: CommandLineSettings
-    let file: ConfigurationFile
+    let file: SettingsFile
     /// The path of the configuration file, whether it exists or not; nil for a second cluster on the machine.
     let filePath: String?
     let saved: SavedFlags
@@ -32,17 +32,17 @@ struct ClusterConfiguration: Sendable {
     init(arguments: [String]) throws {
         let given = try CommandLineSettings(arguments)
         let named = given.filePath.map {
-            ConfigurationFile.directory("dataDirectory", in: $0) ?? ClusterOptions.defaultDataDirectory
+            SettingsFile.directory("dataDirectory", in: $0) ?? ClusterOptions.defaultDataDirectory
         }
-        let directory = given.flags["--data-dir"] ?? named ?? ConfigurationFile.dataDirectory
+        let directory = given.flags["--data-dir"] ?? named ?? SettingsFile.dataDirectory
         let saved = SavedFlags(dataDirectory: directory)
         var (before, applied) = (saved.flagsOrThoseOfLastStart, saved.appliedFile)
-        let state = given.flags["--state-dir"] ?? before["--state-dir"] ?? ConfigurationFile.stateDirectory
+        let state = given.flags["--state-dir"] ?? before["--state-dir"] ?? SettingsFile.stateDirectory
         // A second cluster, such as that of a test, must not get the first one's external etcd or backup directory.
-        let isFirst = [ClusterOptions.defaultStateDirectory, ConfigurationFile.stateDirectory].contains(state)
+        let isFirst = [ClusterOptions.defaultStateDirectory, SettingsFile.stateDirectory].contains(state)
         let formerPath = applied.removeValue(forKey: "--config")
-        self.filePath = given.filePath ?? formerPath ?? (isFirst ? ConfigurationFile.defaultPath : nil)
-        self.file = try self.filePath.map(ConfigurationFile.init(path:)) ?? ConfigurationFile()
+        self.filePath = given.filePath ?? formerPath ?? (isFirst ? SettingsFile.defaultPath : nil)
+        self.file = try self.filePath.map(SettingsFile.init(path:)) ?? SettingsFile()
         self.savedRole = NodeRole(flags: before)
         (self.commandLine, self.saved) = (given, saved)
         before["--worker"] = nil
@@ -161,7 +161,7 @@ struct ClusterConfiguration: Sendable {
     /// One sentence for each thing in a configuration file that has no effect.
     var remarks: [String] {
         guard self.filePath != nil else {
-            let files = (try? ConfigurationFile.files(at: ConfigurationFile.defaultPath)) ?? []
+            let files = (try? SettingsFile.files(at: SettingsFile.defaultPath)) ?? []
             return files.prefix(1).map { "\($0) is not read, because this cluster has its own --state-dir." }
         }
         let settings = Setting.all.filter { self.file.flags[$0.flag]?.isEmpty == false && $0.flag != "--role" }

@@ -92,7 +92,7 @@ struct KubeadmConfiguration: Equatable {
     }
 
     private mutating func readKubelet(_ document: JSONValue, directory: String) throws {
-        var reader = ConfigurationFile.Reader(directory: directory)
+        var reader = SettingsFile.Reader(directory: directory)
         for member in document.object?.members ?? [] {
             var value = member.value
             // kubeadm fills this in with its own CA, whose place Martlet's takes.

@@ -108,10 +108,10 @@ struct SettingsReference {
     var schema: JSONValue {
         var root = self.schema(below: "")
         var properties = root["properties"]?.object ?? JSONObject()
-        properties["apiVersion"] = ["const": .string(ConfigurationFile.apiVersion)]
-        properties["kind"] = ["const": .string(ConfigurationFile.kind)]
+        properties["apiVersion"] = ["const": .string(SettingsFile.apiVersion)]
+        properties["kind"] = ["const": .string(SettingsFile.kind)]
         root["$schema"] = "http://json-schema.org/draft-07/schema#"
-        root["title"] = .string(ConfigurationFile.kind)
+        root["title"] = .string(SettingsFile.kind)
         (root["required"], root["properties"]) = (["apiVersion", "kind"], .object(properties))
         return .object(root)
     }

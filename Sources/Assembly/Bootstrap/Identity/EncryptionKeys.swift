@@ -34,7 +34,8 @@ enum EncryptionKeys {
         guard parts.count > 5, parts.starts(with: ["k8s", "enc"]) else { return }
         let (name, active) = (parts[4], userPath ?? path)
         // After `martlet secrets init` the cluster goes on without the keys that it has lost.
-        guard userPath != nil || !name.hasPrefix("key-"), try KeyFile.read(active)?.contains(name) == false else {
+        guard userPath != nil || !name.hasPrefix("key-"), try KeyFile.read(active)?.contains(String(name)) == false
+        else {
             return
         }
         let source = name.hasPrefix("key-") ? path : "the former --encryption-provider-config"

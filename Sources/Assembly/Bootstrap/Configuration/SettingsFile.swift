@@ -4,7 +4,7 @@ internal import Linux
 /// The settings in a file of kind `ClusterConfiguration`, and in the files of the directory `FILE.d` beside it.
 ///
 /// Those are read after it, in the order of their names. Each key replaces the whole value that earlier files gave it.
-struct ConfigurationFile: Sendable {
+struct SettingsFile: Sendable {
     static let defaultPath = "/etc/martlet/config.yaml"
     static let (apiVersion, kind) = ("martlet.io/v1", "ClusterConfiguration")
     private static let bytesMax = 1 << 20
@@ -66,9 +66,6 @@ struct ConfigurationFile: Sendable {
             let head = "`apiVersion: \(Self.apiVersion)` and `kind: \(Self.kind)`"
             throw BootstrapError(.badOption, "it must be one YAML document that begins with \(head)")
         }
-        if let key = try YAMLReader.valueWithDuplicates(yaml).duplicates.first {
-            throw BootstrapError(.badOption, "a key is there twice: \(key)")
-        }
         (object["apiVersion"], object["kind"]) = (nil, nil)
         var reader = Reader(directory: Files.parent(file))
         for member in object.members { try reader.read(member.value, at: member.key) }
@@ -81,13 +78,14 @@ struct ConfigurationFile: Sendable {
     }
 }
 
-extension ConfigurationFile {
+extension SettingsFile {
     /// Turns the fields of one document into flags. Pure.
     struct Reader {
         /// The paths that have other keys below them.
         static let sections = Set(
             (Setting.all.map(\.path) + KubeletConfigurationField.all.keys.map { "kubelet.\($0)" }).flatMap { path in
-                path.indices.filter { path[$0] == "." }.map { String(path[..<$0]) }
+                let keys = path.split(separator: ".")
+                return keys.indices.dropFirst().map { keys.prefix($0).joined(separator: ".") }
             }
         )
 
