@@ -38,7 +38,7 @@ done
 reset
 
 up --nodes 3 --control-planes 3
-SERVER=https://172.30.0.2:6443 PATIENCE=0.5
+SERVER=https://172.30.0.2:6443 REQUEST_TIMEOUT=0.5
 for fault in kill pause cut; do
     for round in 1 2 3; do
         until_true leader; victim=$(leader); begin_load

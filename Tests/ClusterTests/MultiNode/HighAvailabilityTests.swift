@@ -101,7 +101,7 @@ struct HighAvailabilityTests {
             mkdir $D/new; cp $M ${M%martlet}containerd-shim-martlet-v1 $D/new
             fake() { printf '#!/bin/sh\necho "martlet 9 (Kubernetes v1.%s)"' $1 > $D/fake; chmod +x $D/fake; }
             runs() { readlink /proc/$(cat $D/state/martlet.pid)/exe; }
-            before=$(pods); SERVER=https://127.0.0.1:6443 PKI=$D/data/pki PATIENCE=60; begin_load
+            before=$(pods); SERVER=https://127.0.0.1:6443 PKI=$D/data/pki REQUEST_TIMEOUT=60; begin_load
             echo "== upgraded"
             $D/new/martlet upgrade apply --data-dir $D/data > $D/upgrade 2>&1 || cat $D/upgrade
             writes_go_on; runs | sed "s,$D,,"

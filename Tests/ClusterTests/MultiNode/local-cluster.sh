@@ -31,10 +31,10 @@ begin_load() {
     for ((number = 0; number < 100000; number++)); do
         [ ! -e $D/load.end ] || break
         local name=load-$run-$number
-        local status=$(api '' -m ${PATIENCE:-2} -o /dev/null -w '%{http_code}' -d '{"metadata": {"name": "'$name'"}}')
+        local status=$(api '' -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}' -d '{"metadata": {"name": "'$name'"}}')
         [ $status = 201 ] || { echo $status >> $D/load.failed; sleep 0.02; continue; }
         echo $name $(milliseconds) >> $D/load.acknowledged
-        [ $(api /$name -m ${PATIENCE:-2} -o /dev/null -w '%{http_code}') != 404 ] || echo $name >> $D/load.stale
+        [ $(api /$name -m ${REQUEST_TIMEOUT:-2} -o /dev/null -w '%{http_code}') != 404 ] || echo $name >> $D/load.stale
         sleep 0.02
     done &
     writer=$!

@@ -75,7 +75,7 @@ struct LeaveCommand: AsyncParsableCommand {
         try await console.step("Node") {
             var failure: (any Error)?
             for host in hosts {
-                var configuration = identity.clientConfiguration(.upkeep)
+                var configuration = identity.clientConfiguration(.reconciler)
                 configuration.endpoint = .tcp(host: host, port: options.securePort)
                 do {
                     return try await KubernetesClient.with(configuration, logger: logger) {

@@ -27,11 +27,11 @@ struct FullDiskWatch: Sendable {
             let others = self.member.members.filter { $0.id != self.member.memberID }.flatMap(\.clientURLs)
             guard !others.isEmpty, self.isFull else { continue }
             logger.error("the store's disk is full: leaving clients to the other control planes")
-            await Cluster.attempt(logger) {
+            await ControlPlaneNode.attempt(logger) {
                 // Through the other members, because this one may be unable to write.
                 try await StoreMembership(self.options, logger: logger).withClient(of: others) { store in
                     while self.isFull {
-                        await Cluster.attempt(logger) { try await self.withdraw(from: store) }
+                        await ControlPlaneNode.attempt(logger) { try await self.withdraw(from: store) }
                         try await clock.sleep(for: Self.interval)
                     }
                 }

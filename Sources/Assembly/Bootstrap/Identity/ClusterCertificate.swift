@@ -24,7 +24,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
     case ingressController
     /// The client certificate of `martlet up` itself, which keeps what every cluster has. The audit log tells it from
     /// the administrator by that.
-    case upkeep
+    case reconciler
 
     /// The name that the API server bears where it speaks for users.
     package static let frontProxyName = "front-proxy-client"
@@ -45,7 +45,8 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         case .administrator: "admin"
         case .controllerManager: "controller-manager"
         case .ingressController: "ingress-controller"
-        case .scheduler, .kubelet, .proxy, .dns, .upkeep: "\(self)"
+        case .reconciler: "upkeep"
+        case .scheduler, .kubelet, .proxy, .dns: "\(self)"
         }
     }
 
@@ -88,7 +89,7 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         case .proxy: .init(commonName: "system:kube-proxy", usages: [.client])
         case .dns: .init(commonName: "system:kube-dns", organizations: ["martlet:dns"], usages: [.client])
         case .ingressController: .init(commonName: Self.ingressControllerName, usages: [.client])
-        case .upkeep: .init(commonName: "system:martlet", organizations: ["system:masters"], usages: [.client])
+        case .reconciler: .init(commonName: "system:martlet", organizations: ["system:masters"], usages: [.client])
         }
     }
 }

@@ -11,7 +11,7 @@ internal import Transport
 /// A cluster that another process runs: whether it is as this call wants it, and whether it is well.
 struct RunningCluster {
     /// Timeout for a newly started cluster to become ready.
-    private static let patience = Duration.seconds(20)
+    private static let timeout = Duration.seconds(20)
     private static let pollInterval = Duration.milliseconds(100)
     private static let restart = "run `martlet stop`, and then this command again; containers go on running meanwhile"
 
@@ -54,7 +54,7 @@ struct RunningCluster {
             )
         }
         let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.patience
+        let deadline = clock.steady() + Self.timeout
         while let problem = await self.problem() {
             let layout = ClusterLayout(self.options)
             guard ProcessLock.holder(path: layout.pidFile) != nil else { return false }

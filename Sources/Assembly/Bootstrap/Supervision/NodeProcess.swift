@@ -48,7 +48,9 @@ struct NodeProcess: Sendable {
         var options = options
         while true {
             do {
-                return try await Cluster(options, in: self, supervisor: supervisor).run(didBecomeReady: didBecomeReady)
+                return try await ControlPlaneNode(options, in: self, supervisor: supervisor).run(
+                    didBecomeReady: didBecomeReady
+                )
             } catch is AuthorityRotated {
                 self.logger.notice("restarting with the rotated CA", metadata: ["process": "\(self.role.processName)"])
                 options.forcesNewCluster = false

@@ -1,6 +1,6 @@
 /// One of the processes that run a node. Each is restarted by itself, so that a crash of one leaves the others working.
 enum ProcessRole: String, Sendable, CaseIterable {
-    /// The store and the API server, with the upkeep that needs the store's member.
+    /// The store and the API server, with the maintenance that needs the store's member.
     case api
     /// The controllers and the scheduler.
     case controllers

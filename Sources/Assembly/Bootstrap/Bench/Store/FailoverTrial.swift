@@ -10,7 +10,7 @@ struct FailoverTrial {
     private static let warmUp = Duration.milliseconds(500)
     /// Interval between write attempts, whether or not the last was answered.
     private static let probeInterval = Duration.milliseconds(10)
-    private static let patience = Duration.seconds(30)
+    private static let timeout = Duration.seconds(30)
 
     func run(rounds: Int) async throws -> TrialResult {
         var durations: [Duration] = []
@@ -25,7 +25,7 @@ struct FailoverTrial {
             let found = try await clients[0].call(
                 Etcd.KVService.range,
                 StoreRequests.count(Self.area(round)),
-                timeout: Self.patience
+                timeout: Self.timeout
             )
             guard found.count >= acknowledged else {
                 throw BenchError(message: "\(acknowledged) writes were acknowledged, \(found.count) are there")
@@ -40,12 +40,12 @@ struct FailoverTrial {
     private static func area(_ round: Int) -> String { "failover-\(round)" }
 
     private func leader() async throws -> Int {
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         while ContinuousClock.now < deadline {
             for place in self.cluster.processes.indices {
                 let client = self.cluster.target.client(place, spread: true)
                 let request = Etcd.StatusRequest()
-                let status = try await client.call(Etcd.MaintenanceService.status, request, timeout: Self.patience)
+                let status = try await client.call(Etcd.MaintenanceService.status, request, timeout: Self.timeout)
                 if status.leader != 0, status.leader == status.header.memberId { return place }
             }
             try await Task.sleep(for: Self.probeInterval)
@@ -87,7 +87,7 @@ struct FailoverTrial {
     /// Returns as soon as one write has succeeded. A write that was on its way to the dead leader may never be
     /// answered, so the next one does not wait for it.
     private static func writeOnce(_ clients: [GRPCClient]) async throws {
-        let deadline = ContinuousClock.now + Self.patience
+        let deadline = ContinuousClock.now + Self.timeout
         try await withThrowingTaskGroup(of: Event.self) { group in
             var number = 0
             group.addTask { .isDue }
@@ -107,7 +107,7 @@ struct FailoverTrial {
                 }
             }
             group.cancelAll()
-            throw BenchError(message: "writes did not go on within \(Self.patience)")
+            throw BenchError(message: "writes did not go on within \(Self.timeout)")
         }
     }
 }

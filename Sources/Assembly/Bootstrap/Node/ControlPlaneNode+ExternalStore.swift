@@ -8,7 +8,7 @@ internal import Logging
 internal import Store
 internal import Synchronization
 
-extension Cluster {
+extension ControlPlaneNode {
     /// True on the one control plane that keeps the shared objects and holds the virtual IP. That is the one with the
     /// built-in store's leader, or with an external etcd the holder of a Lease.
     var isLeader: Bool {

@@ -19,7 +19,7 @@ struct NodeComponents: Sendable {
     typealias Component = (name: String, run: @Sendable () async throws -> Void)
 
     /// Interval at which a node reconciles the things it created itself.
-    static let upkeepInterval = Duration.seconds(10)
+    static let reconcileInterval = Duration.seconds(10)
     /// Interval at which a node looks in its caches for what other nodes have changed.
     static let followInterval = Duration.seconds(2)
 
@@ -56,7 +56,7 @@ struct NodeComponents: Sendable {
             }
             group.addTask {
                 try await self.console.step("node") { try await readiness.wait(after: last) }
-                await Cluster.attempt(self.logger) { try await self.registration.applyMarks(isFirst: true) }
+                await ControlPlaneNode.attempt(self.logger) { try await self.registration.applyMarks(isFirst: true) }
                 didBecomeReady()
             }
             group.addPart("quarantine") {
@@ -68,10 +68,12 @@ struct NodeComponents: Sendable {
             }
             group.addPart("network configuration") {
                 while true {
-                    try await self.clock.tick(every: Self.upkeepInterval)
-                    await Cluster.attempt(self.logger) { try await self.keepNetworkConfiguration() }
+                    try await self.clock.tick(every: Self.reconcileInterval)
+                    await ControlPlaneNode.attempt(self.logger) { try await self.keepNetworkConfiguration() }
                     guard !self.options.marks.isEmpty else { continue }
-                    await Cluster.attempt(self.logger) { try await self.registration.applyMarks(isFirst: false) }
+                    await ControlPlaneNode.attempt(self.logger) {
+                        try await self.registration.applyMarks(isFirst: false)
+                    }
                 }
             }
             if self.options.isMultiNode {
@@ -93,7 +95,7 @@ struct NodeComponents: Sendable {
         )
         async let _ = events.run()
         while true {
-            try await self.clock.tick(every: Self.upkeepInterval)
+            try await self.clock.tick(every: Self.reconcileInterval)
             // An event is not sent twice, so it waits for an API server that has crashed to be back.
             guard board.hasUnannouncedCrashes, (try? await client.get(CoreV1.Node.self, name: name)) != nil else {
                 continue
@@ -205,7 +207,7 @@ struct NodeComponents: Sendable {
 
     private func runKubelet() async throws {
         if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
-        await Cluster.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
+        await ControlPlaneNode.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
         var configuration = try self.options.kubeletConfiguration()
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }

@@ -6,18 +6,18 @@ internal import Logging
 internal import Store
 internal import Wire
 
-extension Cluster {
+extension ControlPlaneNode {
     /// Brings back objects that were deleted or changed by hand, until the task is cancelled. The API server
     /// looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
     /// `CertificateRenewal` after keys and the kubeconfig.
-    func keepRestored() async throws {
+    func reconcileDefaultObjects() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("upkeep"))
         let caches = try DefaultObjects.Caches(informers, ingressNodes: self.options.ingressNodes)
         let joinObjects = self.options.endpoint.map {
             JoinObjects(options: self.options, endpoint: $0, authorityPEM: self.identity.authority.certificatePEM)
         }
         let keepers = try joinObjects?.keepers(informers) ?? []
-        let interval = joinObjects == nil ? NodeComponents.upkeepInterval : NodeComponents.followInterval
+        let interval = joinObjects == nil ? NodeComponents.reconcileInterval : NodeComponents.followInterval
         try await informers.run(passingEvery: interval) {
             await self.restore(caches: caches)
             for keep in keepers where self.isLeader { await Self.attempt(self.logger, keep) }

@@ -106,7 +106,7 @@ struct WorkerNode: Sendable {
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, named: servers)
         let configMaps = try informers.informer(CoreV1.ConfigMap.self, named: SharedConfiguration.key)
         try await informers.run(passingEvery: NodeComponents.followInterval) {
-            await Cluster.attempt(self.logger) { try slices.get(servers).map(balancer.learn) }
+            await ControlPlaneNode.attempt(self.logger) { try slices.get(servers).map(balancer.learn) }
             let published = configMaps.get(SharedConfiguration.key).map { SharedConfiguration(data: $0.data) }
             if let bundle = published?.authorityPEM, bundle != authorityPEM,
                 (try? PublicKeyPin.all(in: bundle))?.isEmpty == false

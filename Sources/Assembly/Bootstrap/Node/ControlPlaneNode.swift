@@ -11,7 +11,7 @@ internal import Transport
 /// The part of a control plane and its node that runs in this process: see `ProcessRole`.
 ///
 /// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
-final class Cluster: Sendable {
+final class ControlPlaneNode: Sendable {
     let options: ClusterOptions
     let layout: ClusterLayout
     let identity: ClusterIdentity
@@ -50,7 +50,7 @@ final class Cluster: Sendable {
             let (keys, now) = (process.board.keys.read(), self.clock.now())
             self.identity = try await ClusterIdentity.following(keys, options: options, now: now, logger: logger)
         }
-        self.ownClient = try KubernetesClient(self.identity.clientConfiguration(.upkeep), logger: logger)
+        self.ownClient = try KubernetesClient(self.identity.clientConfiguration(.reconciler), logger: logger)
     }
 
     /// Runs the components of this process until cancelled; calls `didBecomeReady` once they serve. What ends during
@@ -71,7 +71,7 @@ final class Cluster: Sendable {
             await self.installSnapshotDefinitions()
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
-            for (name, run) in self.upkeep { group.addTask { try await self.supervise(name, run) } }
+            for (name, run) in self.maintenanceComponents { group.addTask { try await self.supervise(name, run) } }
             if self.options.isMultiNode { group.addTask { try await self.followSharedKeys() } }
             try await didBecomeReady()
             for try await _ in group {}
@@ -85,7 +85,7 @@ final class Cluster: Sendable {
             group.addPart("certificate renewal") { await CertificateRenewal(self.identity).run(clock: self.clock) }
             group.addPart("CA rotation") {
                 let interval =
-                    self.options.role == .single ? NodeComponents.upkeepInterval : NodeComponents.followInterval
+                    self.options.role == .single ? NodeComponents.reconcileInterval : NodeComponents.followInterval
                 let keys = self.identity.keys
                 while self.process.board.keys.read() == keys { try await self.clock.tick(every: interval) }
                 throw AuthorityRotated()

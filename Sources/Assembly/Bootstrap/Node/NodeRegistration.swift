@@ -62,7 +62,7 @@ struct NodeRegistration: Sendable {
             if self.needsRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
                 throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(FamilyList.text(ranges))")
             }
-            await Cluster.attempt(self.logger) { try await self.mark(node) }
+            await ControlPlaneNode.attempt(self.logger) { try await self.mark(node) }
         }
     }
 

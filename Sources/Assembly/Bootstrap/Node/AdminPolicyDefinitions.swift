@@ -127,7 +127,7 @@ enum AdminPolicyDefinitions {
         """
 }
 
-extension Cluster {
+extension ControlPlaneNode {
     /// Only at the start, before the node: they are the user's to replace.
     func installAdminPolicyDefinitions() async {
         guard self.options.hasAdminNetworkPolicy else { return }

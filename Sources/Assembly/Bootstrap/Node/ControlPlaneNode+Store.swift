@@ -17,7 +17,7 @@ final class EmbeddedStore: Sendable {
     fileprivate func set(_ member: StoreMember?) { self.state.withLock { $0 = (member, true) } }
 }
 
-extension Cluster {
+extension ControlPlaneNode {
     private static let voterPollInterval = Duration.milliseconds(20)
 
     /// Opens the store and runs `body` once it has a quorum; returns or throws when either ends.

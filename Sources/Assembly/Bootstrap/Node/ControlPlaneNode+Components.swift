@@ -8,7 +8,7 @@ internal import KubernetesClient
 internal import Logging
 internal import Scheduler
 
-extension Cluster {
+extension ControlPlaneNode {
     /// The components of the controllers' process, by name.
     var controllers: [NodeComponents.Component] {
         var components: [NodeComponents.Component] = [
@@ -19,10 +19,10 @@ extension Cluster {
     }
 
     /// The components beside the store and the API server in their process, by name.
-    var upkeep: [NodeComponents.Component] {
+    var maintenanceComponents: [NodeComponents.Component] {
         var components: [NodeComponents.Component] = [
             ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
-            ("upkeep", self.keepRestored),
+            ("upkeep", self.reconcileDefaultObjects),
         ]
         if self.options.isMultiNode { components.append(("membership", self.keepMembership)) }
         if self.options.isMultiNode, self.options.externalStore != nil {
