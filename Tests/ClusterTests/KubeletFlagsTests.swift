@@ -47,9 +47,9 @@ struct KubeletFlagsTests {
 
     private static func settings(_ arguments: [String], file: String? = nil) throws -> Kubelet.Configuration {
         let own = ["--kubeconfig", "/k", "--node-ip", "10.0.0.1"] + arguments
-        guard let file else { return try KubeletCommand.make(own).settings() }
+        guard let file else { return try KubeletCommand.make(own).flags.settings() }
         let read = try KubeletConfigurationFile(try YAMLReader.value(Array(file.utf8)), directory: "/etc/kubelet")
-        return try KubeletCommand.make(read.arguments + own).settings()
+        return try KubeletCommand.make(read.arguments + own).flags.settings()
     }
 
     @Test func theFileSaysWhatFlagsSay() throws {

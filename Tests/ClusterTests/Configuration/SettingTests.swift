@@ -92,7 +92,7 @@ struct SettingTests {
             ]
         )
         #expect(SavedFlags.flags(in: SavedFlags.text(flags)) == flags)
-        #expect(try Self.flags(ConfigCommand.Show.yaml(flags) { _ in "saved" }.joined(separator: "\n")) == flags)
+        #expect(try Self.flags(NodeSettings.yaml(flags) { _ in "saved" }.joined(separator: "\n")) == flags)
     }
 
     @Test func aLaterFileReplacesOrClearsAKey() throws {

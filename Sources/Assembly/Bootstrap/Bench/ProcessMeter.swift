@@ -11,9 +11,7 @@ struct ProcessMeter {
 
     /// The meter of a node's supervisor and the processes that it has forked by now, which have its command line.
     static func node(supervisor pid: Int32) -> ProcessMeter {
-        let line = ProcessMeter(pid: pid).read("cmdline")
-        let all = ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) }.map { ProcessMeter(pid: $0) }
-        return ProcessMeter(pid: pid, forks: all.filter { $0.parent() == pid && $0.read("cmdline") == line }.map(\.pid))
+        ProcessMeter(pid: pid, forks: ProcessTree.forks(of: pid))
     }
 
     private var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0) } }
@@ -72,29 +70,6 @@ struct ProcessMeter {
             guard let line = ProcessMeter(pid: pid).read("cmdline") else { return false }
             return words.allSatisfy { line.contains($0) }
         }.sorted()
-    }
-
-    /// Processes with all that they have started, and what those have.
-    static func families(of pids: [Int32]) -> Set<Int32> {
-        let entries = (try? Files.names(in: "/proc")) ?? []
-        var children: [Int32: [Int32]] = [:]
-        for pid in entries.compactMap({ Int32($0) }) {
-            guard let parent = ProcessMeter(pid: pid).parent() else { continue }
-            children[parent, default: []].append(pid)
-        }
-        var (family, next) = (Set(pids), pids)
-        while let pid = next.popLast() {
-            let new = (children[pid] ?? []).filter { family.insert($0).inserted }
-            next += new
-        }
-        return family
-    }
-
-    /// Field 4 of the process's state, which follows its name in brackets.
-    private func parent() -> Int32? {
-        guard let text = self.read("stat"), let end = text.lastIndex(of: ")") else { return nil }
-        let fields = text[end...].split(separator: " ")
-        return fields.count > 2 ? Int32(fields[2]) : nil
     }
 
     private func read(_ file: String) -> String? {

@@ -1,11 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Linux
-internal import LocalVolumes
-internal import Store
-internal import Wire
 
 /// `martlet backup`: the store, the keys and the flags in one archive.
 struct BackupCommand: AsyncParsableCommand {
@@ -27,59 +21,12 @@ struct BackupCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        let options = try self.node.options()
-        let store = try StoreMembership(options, logger: self.logging.logger())
-        guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
-            throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")
-        }
-        let key = try self.keyFile.map(BackupKey.init)
-        let name = BackupSchedule.fileName(
-            node: options.nodeName,
-            now: SystemWallClock().now(),
-            isEncrypted: key != nil
+        try await ManualBackup(
+            path: self.path,
+            volumes: self.volumes,
+            keyFile: self.keyFile,
+            logger: self.logging.logger()
         )
-        let path = Files.kind(of: "\(self.path)/.") == .directory ? "\(self.path)/\(name)" : self.path
-        // It is renamed into place, which would replace a device such as /dev/stdout.
-        guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: path)) else {
-            throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
-        }
-        guard Files.kind(of: "\(Files.parent(path))/.") == .directory else {
-            throw BootstrapError(.badOption, "there is no directory \(Files.parent(path)) for the backup")
-        }
-        guard try !Files.exists(path) || BackupArchive.isReplaceable(path) else {
-            throw BootstrapError(.badOption, "\(path) exists and is no backup: choose another name")
-        }
-        let writer = BackupWriter(options: options, store: store, includesVolumes: self.volumes, key: key)
-        let (archive, warnings) = try await writer.write(to: path)
-        let console = Console()
-        let count = archive.volumes.count { !VolumeDirectory.isSnapshot($0) }
-        let volumes = self.volumes ? " and \(count) volume\(count == 1 ? "" : "s") of the node \(options.nodeName)" : ""
-        console.line("saved revision \(archive.revision)\(volumes) in \(path)")
-        for warning in warnings + (self.volumes ? await self.omissions(options) : []) {
-            console.line(BackupSchedule.warningPrefix + warning)
-        }
-        if let path = options.userEncryptionPath {
-            console.line(
-                "\(BackupSchedule.warningPrefix)its Secrets cannot be read without \(path), which is not in it"
-            )
-        }
-        if !self.volumes, VolumeDirectory(root: ClusterLayout(options).volumes).holdsData {
-            console.line("The data of this node's volumes are not in it: --volumes includes them.")
-        }
-    }
-
-    /// Warnings about the local volumes of other nodes.
-    private func omissions(_ options: ClusterOptions) async -> [String] {
-        do {
-            let logger = self.logging.logger()
-            let volumes = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
-                try await $0.list(CoreV1.PersistentVolume.self).items
-            }
-            return Set(volumes.compactMap(\.localNode)).subtracting([options.nodeName]).sorted().map {
-                "the volumes of the node \($0) are not in it: save volumes/ in the data directory of that node"
-            }
-        } catch {
-            return ["cannot tell whether other nodes have volumes, which are not in it: \(error)"]
-        }
+        .run(self.node.options())
     }
 }

@@ -1,11 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import Identity
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Linux
-internal import Logging
-internal import Wire
 
 /// `martlet certs`: a node's certificates and the cluster's CA.
 struct CertsCommand: AsyncParsableCommand {
@@ -23,29 +17,8 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
-            let options = try self.node.options()
-            let pki = ClusterLayout(options).pki
-            var rows = [["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY"]]
-            if options.isWorker {
-                rows += ["kubelet-client", "kubelet-server"].map {
-                    [$0] + Self.expiration("\(pki)/\($0)-current.pem") + [ClusterAuthority.cluster.rawValue]
-                }
-            } else {
-                rows += ClusterCertificate.allCases.map {
-                    [$0.path] + Self.expiration("\(pki)/\($0.path).crt") + [$0.authority.rawValue]
-                }
-                rows += [[], ["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME"]]
-                rows += ClusterAuthority.allCases.map { [$0.rawValue] + Self.expiration("\(pki)/\($0.rawValue).crt") }
-            }
+            let rows = NodeCertificates(try self.node.options()).expirationRows
             for line in TextColumns(rows: rows, gap: 3).lines { Console().line(line) }
-        }
-
-        private static func expiration(_ path: String) -> [String] {
-            guard let end = Files.line(path).flatMap({ try? PeerCertificate(pem: $0) })?.notAfter else {
-                return ["<missing>", ""]
-            }
-            let rest = end.secondsSinceEpoch - SystemWallClock().now().secondsSinceEpoch
-            return [TimeText.encode(seconds: end.secondsSinceEpoch), rest < 0 ? "<expired>" : TextColumns.age(rest)]
         }
     }
 
@@ -63,27 +36,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            let options = try self.node.options()
-            guard !options.isWorker else {
-                throw BootstrapError(.badOption, "a worker renews its certificates itself, and when it joins again")
-            }
-            let chosen = try self.names.flatMap { name in
-                let found = ClusterCertificate.allCases.filter { name == "all" || $0.path == name }
-                if !found.isEmpty { return found }
-                throw BootstrapError(
-                    .badOption,
-                    "there is no certificate \(name): see `martlet certs check-expiration`"
-                )
-            }
-            // Without its keys `prepare` would make a new CA.
-            _ = try SharedKeys(directory: ClusterLayout(options).pki)
-            let (now, logger) = (SystemWallClock().now(), self.logging.logger())
-            let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)
-            for certificate in chosen {
-                try identity.reissue(certificate, now: now)
-                Console().line("certificate \(certificate.path) renewed")
-            }
-            try identity.writeKubeconfig()
+            try await NodeCertificates(self.node.options()).renew(self.names, logger: self.logging.logger())
         }
     }
 
@@ -191,20 +144,8 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            let options = try self.node.options()
-            let keys = try SharedKeys(directory: ClusterLayout(options).pki)
-            let key = try self.certificateKey.map(CertificateKey.parse) ?? CertificateKey()
-            let record = try BootstrapToken.Record(token: nil, ttl: "2h", description: "For control planes.")
-            let logger = self.logging.logger()
-            let command = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
-                client in
-                // A cluster that nobody can join is refused before anything is uploaded.
-                _ = try await ClusterInfo(client)
-                try await UploadedCertificates.upload(keys, sealedWith: key, client)
-                try await client.create(record.secret)
-                return try await ClusterInfo.joinCommand(for: record, client)
-            }
-            Console().line("\(command) \(UploadedCertificates.joinFlags(key))")
+            let certificates = NodeCertificates(try self.node.options())
+            Console().line(try await certificates.upload(key: self.certificateKey, logger: self.logging.logger()))
         }
     }
 }

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Documents
-internal import Linux
 
 /// `martlet config`: the node's settings.
 struct ConfigCommand: AsyncParsableCommand {
@@ -21,18 +20,6 @@ struct ConfigCommand: AsyncParsableCommand {
         subcommands: [Show.self, Validate.self, Explain.self, Unset.self, Schema.self]
     )
 
-    /// The configuration with which `martlet up` would start the node.
-    private static func configuration(of node: InstalledNode, file: String? = nil) throws -> ClusterConfiguration {
-        // To other users the saved settings would seem not to exist.
-        if Files.exists(node.dataDir) { try HostRequirements.check() }
-        var configuration = try ClusterConfiguration(
-            arguments: ["--data-dir", node.dataDir] + (file.map { ["--config", $0] } ?? [])
-        )
-        let declared = configuration.file.flags["--role"].flatMap(NodeRole.init(rawValue:))
-        try configuration.assume(configuration.savedRole == .single ? declared ?? .single : configuration.savedRole)
-        return configuration
-    }
-
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Print the settings of the next start as a configuration file, each with its source."
@@ -41,40 +28,7 @@ struct ConfigCommand: AsyncParsableCommand {
         @Flag(help: "Include the settings that have their defaults.") var all = false
         @OptionGroup var node: InstalledNode
 
-        func run() async throws {
-            let configuration = try ConfigCommand.configuration(of: self.node)
-            var values = configuration.flags
-            if values["--data-dir"] == ClusterOptions.defaultDataDirectory { values["--data-dir"] = nil }
-            if self.all {
-                values.merge(try configuration.options().flags.filter { !$0.value.isEmpty }) { set, _ in set }
-                for entry in try SettingsReference().entries where values[entry.setting.flag] == nil {
-                    values[entry.setting.flag] = entry.defaultValue
-                }
-            }
-            let lines = Self.yaml(values) { flag in
-                guard configuration.flags[flag] != nil else { return "default" }
-                return configuration.fileOrigin(of: flag) ?? (configuration.saved.flags[flag] == nil ? nil : "saved")
-            }
-            Console().line((lines + configuration.remarks.map { "# \($0)" }).joined(separator: "\n"))
-        }
-
-        /// The lines of a configuration file with these values, and after each its source as a comment.
-        static func yaml(_ values: [String: String], source: (_ flag: String) -> String?) -> [String] {
-            var lines = ["apiVersion: \(SettingsFile.apiVersion)", "kind: \(SettingsFile.kind)"]
-            var open: ArraySlice<Substring> = []
-            let settings = Setting.all.map { (keys: $0.path.split(separator: "."), setting: $0) }
-            for (keys, setting) in settings.sorted(by: { $0.keys.lexicographicallyPrecedes($1.keys) }) {
-                guard let text = values[setting.flag] else { continue }
-                let shared = zip(open, keys.dropLast()).prefix { $0 == $1 }.count
-                for level in shared..<keys.count {
-                    lines.append(String(repeating: "  ", count: level) + keys[level] + ":")
-                }
-                lines[lines.count - 1] += " " + setting.form.value(of: text).text
-                lines[lines.count - 1] += source(setting.flag).map { "  # \($0)" } ?? ""
-                open = keys.dropLast()
-            }
-            return lines
-        }
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).show(includingDefaults: self.all) }
     }
 
     struct Validate: AsyncParsableCommand {
@@ -85,19 +39,7 @@ struct ConfigCommand: AsyncParsableCommand {
         @Argument(help: "A file to check in place of the node's own configuration file.") var file: String?
         @OptionGroup var node: InstalledNode
 
-        func run() async throws {
-            let configuration = try ConfigCommand.configuration(of: self.node, file: self.file)
-            let options = try configuration.options()
-            do {
-                try options.checkComponents()
-                try options.checkFitsExistingCluster()
-            } catch {
-                throw configuration.explaining(error)
-            }
-            for remark in configuration.remarks { Console().line("Note: \(remark)") }
-            let files = try configuration.filePath.map(SettingsFile.files) ?? []
-            Console().line("The settings are valid (\(files.isEmpty ? "no file" : files.joined(separator: ", "))).")
-        }
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).validate(file: self.file) }
     }
 
     struct Explain: AsyncParsableCommand {
@@ -127,23 +69,7 @@ struct ConfigCommand: AsyncParsableCommand {
         @Argument(help: "Keys, sections, or flags without their dashes.") var keys: [String]
         @OptionGroup var node: InstalledNode
 
-        func run() async throws {
-            try HostRequirements.check()
-            let saved = SavedFlags(dataDirectory: self.node.dataDir)
-            var flags = saved.flagsOrThoseOfLastStart
-            let reference = try SettingsReference()
-            let named = try self.keys.flatMap(reference.entries).map(\.setting).filter { flags[$0.flag] != nil }
-            guard !named.isEmpty else { return Console().line("Nothing of that is saved in \(self.node.dataDir).") }
-            for setting in named {
-                guard !ClusterConfiguration.isNeeded(setting.flag, in: NodeRole(flags: flags)) else {
-                    throw BootstrapError(.badOption, "the node cannot do without \(setting.path); nothing was changed")
-                }
-                flags[setting.flag] = nil
-            }
-            flags["--data-dir"] = self.node.dataDir
-            try saved.write(flags)
-            Console().line("Forgot \(named.map(\.path).joined(separator: ", ")). That takes effect at the next start.")
-        }
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).unset(self.keys) }
     }
 
     struct Schema: AsyncParsableCommand {

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Logging
 internal import Runtime
 
 /// `martlet image`: the images of a node.
@@ -16,16 +15,7 @@ struct ImageCommand: AsyncParsableCommand {
         var dataDir = SettingsFile.dataDirectory
 
         /// The node's image store, or that of each local node.
-        func stores() throws -> [ImageStore] {
-            try HostRequirements.check()
-            let installed = try? InstalledNode.options(in: self.dataDir)
-            if let socket = installed?.externalRuntime?.socket {
-                throw BootstrapError(.badOption, "the runtime at \(socket) has this node's images: use its own tools")
-            }
-            let local = installed.flatMap(LocalCluster.init)
-            let directories = local?.nodes.map(\.options.dataDirectory) ?? [self.dataDir]
-            return try directories.map { try ImageStore(directory: "\($0)/images") }
-        }
+        func stores() throws -> [ImageStore] { try InstalledNode.imageStores(in: self.dataDir) }
     }
 
     /// Prints each line once: local nodes mostly have the same images.

@@ -1,12 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import Identity
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Linux
-internal import Logging
-internal import Transport
-internal import Wire
 
 /// `martlet join`: makes this machine a worker or a further control plane. Nothing is written before the cluster is
 /// verified, and a join that was interrupted later can be repeated.
@@ -33,12 +26,6 @@ struct JoinCommand: AsyncParsableCommand {
     @OptionGroup var kubeadm: KubeadmFlags
     @OptionGroup var logging: LoggingFlags
 
-    /// The things that the cluster hands to a machine with a valid token.
-    private struct Invitation: Sendable {
-        var configuration: SharedConfiguration
-        var keys: SharedKeys?
-    }
-
     func run() async throws {
         try HostRequirements.check()
         let arguments = try KubeadmFlags.arguments(for: .join)
@@ -53,194 +40,11 @@ struct JoinCommand: AsyncParsableCommand {
         guard self.controlPlane == (self.certificateKey != nil) else {
             throw ValidationError("--control-plane and --certificate-key go together: see `martlet certs upload`")
         }
-        let key = try self.certificateKey.map(CertificateKey.parse)
-        let (console, logger) = (Console(), self.logging.logger())
-        var configuration = configuration
-        let own = try self.ownOptions(&configuration, joining: endpoint)
-        let info = try await console.step("discovery") { [isMember = ClusterLayout(own).hasStore] in
-            do {
-                return try await ClusterInfo.discover(at: endpoint, token: token, hashes: hashes, logger: logger)
-            } catch  where isMember {
-                let hint =
-                    "This machine has a member of the store, which the quorum may need: `martlet up --detach` starts it"
-                throw BootstrapError(.notReady, "\(error). \(hint)")
-            }
-        }
-        let isKnown = try self.hasJoinedBefore(own, info)
-        if try await self.isRunningAlready(own, logger: logger) {
-            return console.line("This node has joined already and is ready; nothing to do.")
-        }
-        let client = endpoint.client(trust: .authorities(pem: info.authorityPEM), token: token)
-        let invitation = try await KubernetesClient.with(client, logger: logger) { [own] client in
-            try await Self.checkIsFree(own, isKnown: isKnown, client: client)
-            var invitation = Invitation(configuration: try await SharedConfiguration(client))
-            guard let key else { return invitation }
-            guard invitation.configuration.storeURL != nil else {
-                throw BootstrapError(.badOption, "kubeadm made this cluster, whose store is etcd: join it as a worker")
-            }
-            invitation.keys = try await UploadedCertificates.download(sealedWith: key, client)
-            return invitation
-        }
-        let options = try self.options(&configuration, own: own, joining: endpoint, invitation.configuration)
-        try options.checkIsOnNetwork()
-        if options.isWorker, !options.isInKubeadmCluster {
-            try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneFlags)
-        }
-        let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
-        let preflight = Preflight(options: options, found: problems)
-        guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
-        let layout = ClusterLayout(options)
-        try await ProcessLock(path: layout.pidFile).holding {
-            // From here on `martlet up` makes no new cluster on this machine.
-            try configuration.save()
-            if let keys = invitation.keys, let url = invitation.configuration.storeURL {
-                return try await console.step("store member") {
-                    try await Self.joinStore(at: url, with: keys, as: options, logger: logger)
-                }
-            }
-            try layout.apiServers.write([])
-            try await console.step("TLS bootstrap") {
-                try await WorkerIdentity(options: options, logger: logger)
-                    .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
-            }
-        }
-        try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
-    }
-
-    /// The machine's options before it knows the cluster's.
-    private func ownOptions(
-        _ configuration: inout ClusterConfiguration,
-        joining endpoint: ControlPlaneEndpoint
-    ) throws -> ClusterOptions {
-        configuration.forgetLostAddress()
-        // Those of an earlier join may be out of date.
-        configuration.flags = configuration.flags.filter { flag, _ in
-            !Setting.scope(of: flag).isShared || configuration.isAsked(flag)
-        }
-        try configuration.assume(self.controlPlane ? .controlPlane : .worker)
-        let families = configuration.flags["--node-ip"] == nil ? IPAddress(endpoint.host).map { [$0.family] } : nil
-        var own = try configuration.options(preferring: families)
-        if !own.isNodeAddressFixed { own.nodeAddress = own.address(towards: endpoint) ?? own.nodeAddress }
-        return own
-    }
-
-    /// Adds the cluster's settings to the machine's. Throws if the machine asks for others.
-    private func options(
-        _ configuration: inout ClusterConfiguration,
-        own: ClusterOptions,
-        joining endpoint: ControlPlaneEndpoint,
-        _ shared: SharedConfiguration
-    ) throws -> ClusterOptions {
-        var flags = own.flags.filter { !Setting.scope(of: $0.key).isShared }
-        flags.merge(shared.nodeFlags) { _, shared in shared }
-        // Without the flag, a worker follows its address when that changes.
-        flags["--node-ip"] = configuration.flags["--node-ip"]
-        flags["--has-store"] = self.controlPlane ? "true" : nil
-        flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
-        if self.controlPlane {
-            flags.merge(shared.controlPlaneFlags) { _, shared in shared }
-            // Each machine may keep a file in a place of its own.
-            for (flag, path) in own.flags where Setting.byFlag[flag]?.form == .path && flags[flag] != nil {
-                flags[flag] = path
-            }
-            var node = try ClusterOptions(flags: flags)
-            if !node.isNodeAddressFixed { node.nodeAddress = node.address(towards: endpoint) ?? node.nodeAddress }
-            flags["--node-ip"] = node.flags["--node-ip"]
-            flags["--control-plane-endpoint"] = flags["--control-plane-endpoint"] ?? node.ownEndpoint.description
-        } else {
-            flags["--control-plane-endpoint"] = endpoint.description
-        }
-        let options = try ClusterOptions(flags: flags)
-        let asked = configuration.flags.keys.filter { configuration.isAsked($0) && $0 != "--control-plane-endpoint" }
-        let conflicts = RunningCluster.differences(asked: own.flags, running: options.flags, among: Set(asked))
-        guard conflicts.isEmpty else {
-            let text = "in this cluster \(conflicts.joined(separator: "; ")): leave that out, or change it there first"
-            throw configuration.explaining(BootstrapError(.badOption, text))
-        }
-        configuration.adopt(flags, insteadOf: own.flags)
-        return options
-    }
-
-    private static func joinStore(
-        at url: String,
-        with keys: SharedKeys,
-        as options: ClusterOptions,
-        logger: Logger
-    ) async throws {
-        let layout = ClusterLayout(options)
-        if let former = try? SharedKeys(directory: layout.pki), former != keys {
-            let flags = DirectoryMarker.read(in: options.dataDirectory)?.flags ?? [:]
-            try StoreDirectory(layout).retire(keys: layout.pki, flags: flags, now: SystemWallClock().now())
-        }
-        try keys.write(to: layout.pki)
-        guard options.externalStore == nil else { return }
-        let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
-        try await withStepTimeout("the store at \(url)") {
-            try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
-        }
-    }
-
-    /// True if this machine has been in this cluster under its name. Throws if it is in another one.
-    private func hasJoinedBefore(_ own: ClusterOptions, _ info: ClusterInfo) throws -> Bool {
-        let layout = ClusterLayout(own)
-        let former =
-            try KeyFile.read("\(layout.pki)/ca.crt")
-            ?? (try? ClientFlags.connection(layout.kubeletKubeconfig))?.certificateAuthorityPEM
-        let known = Set(try PublicKeyPin.all(in: former ?? info.authorityPEM).map(\.hash))
-        guard
-            try self.trustNewCa || PublicKeyPin.all(in: info.authorityPEM).contains(where: { known.contains($0.hash) })
-        else {
-            throw BootstrapError(
-                .badOption,
-                "this machine is in a cluster with another CA. If it is the same cluster, restored from a backup or "
-                    + "rotated while this node was off, add --trust-new-ca. Otherwise run `martlet leave` first"
-            )
-        }
-        guard self.controlPlane || !layout.hasStore && !Files.exists(layout.encryption) else {
-            throw BootstrapError(.badOption, "this machine is a control plane: run `martlet leave` first")
-        }
-        return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
-    }
-
-    /// True if an earlier join has started the node, once that is ready; throws if it is not, or is of another kind.
-    private func isRunningAlready(_ own: ClusterOptions, logger: Logger) async throws -> Bool {
-        guard let process = ProcessLock.holder(path: ClusterLayout(own).pidFile) else { return false }
-        let installed = try InstalledNode.options(in: own.dataDirectory)
-        let remedy = "to join anew, run `martlet stop` first"
-        guard installed.isWorker != self.controlPlane, installed.nodeName == own.nodeName else {
-            throw BootstrapError(.badOption, "this machine runs the node \(installed.nodeName) already: \(remedy)")
-        }
-        do {
-            return try await RunningCluster(options: installed, process: process, logger: logger)
-                .becomesReady(changed: [])
-        } catch {
-            throw BootstrapError(.notReady, "\(error); \(remedy)")
-        }
-    }
-
-    /// Throws if another node has this one's name or address.
-    /// - Parameter isKnown: this machine has joined under the name before.
-    private static func checkIsFree(_ own: ClusterOptions, isKnown: Bool, client: KubernetesClient) async throws {
-        let nodes: [CoreV1.Node]
-        do {
-            nodes = try await client.list(CoreV1.Node.self).items
-        } catch let error as StatusError where error.status.code == 403 {
-            // kubeadm lets a token ask for a name only.
-            nodes = [try? await client.get(CoreV1.Node.self, name: own.nodeName)].compactMap(\.self)
-        }
-        for node in nodes {
-            let name = node.metadata.name
-            if name == own.nodeName {
-                guard !isKnown, node.readyCondition?.status == "True" else { continue }
-                throw BootstrapError(
-                    .badOption,
-                    "a Ready node has the name \(name): if this machine is or replaces that node, repeat the command "
-                        + "once it is NotReady, in about a minute; otherwise choose another name with --node-name"
-                )
-            } else if node.status.addresses.contains(where: { $0.address == own.nodeAddress }) {
-                let remedy = "if that machine is gone, run `kubectl delete node \(name)`; otherwise choose another with"
-                throw BootstrapError(.badOption, "node \(name) has the address \(own.nodeAddress): \(remedy) --node-ip")
-            }
-        }
+        try await NodeJoin(
+            key: self.certificateKey.map(CertificateKey.parse),
+            trustNewCa: self.trustNewCa,
+            kubeadm: self.kubeadm,
+            logger: self.logging.logger()
+        ).run(configuration, at: endpoint, token: token, hashes: hashes)
     }
 }

@@ -1,9 +1,4 @@
 internal import ArgumentParser
-internal import Core
-internal import Identity
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Wire
 
 /// `martlet kubeconfig`: access to the cluster for another machine, another person, or the invoking user.
 struct KubeconfigCommand: AsyncParsableCommand {
@@ -43,49 +38,14 @@ struct KubeconfigCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let options = try self.node.options()
-        guard !options.isWorker else {
-            throw BootstrapError(.badOption, "this machine is a worker: run the command on a control plane")
-        }
-        if self.merge { return Console().line(try Self.merge(options)) }
-        let admin = try Kubeconfig(path: options.kubeconfigPath)
-        guard var cluster = admin.clusters[AdministratorFile.clusterName],
-            var credentials = admin.users[AdministratorFile.userName]
-        else { throw BootstrapError(.file, "\(options.kubeconfigPath) lacks this cluster: `martlet up` restores it") }
-        // The address in the file of a cluster of local nodes is the one that others reach, too.
-        let endpoint = self.server ?? (options.localNodes == nil ? options.endpoint ?? options.ownEndpoint : nil)
-        cluster.server = endpoint?.url ?? cluster.server
-        // The server's certificate has this name, whatever address or tunnel leads to it.
-        if self.server != nil { cluster.tlsServerName = "kubernetes" }
-        if let name = self.user {
-            let access = try UserAccess(name: name, role: self.role, namespace: self.namespace, validity: self.validity)
-            let logger = self.logging.logger()
-            credentials = try await KubernetesClient.with(
-                kubeconfig: options.kubeconfigPath,
-                logger: logger,
-                access.grant
-            )
-            Console(standardError: true).line(access.summary)
-        }
-        var file = Kubeconfig(
-            clusterName: "martlet-\(options.nodeName)",
-            cluster: cluster,
-            userName: "\(self.user ?? "admin")-\(options.nodeName)",
-            user: credentials
-        )
-        file.contexts[file.currentContext]?.namespace = self.namespace
-        Console().line(String(try file.yaml().dropLast()))
-    }
-
-    private static func merge(_ options: ClusterOptions) throws -> String {
-        guard let file = UserKubeconfig.invoking else {
-            throw BootstrapError(.badOption, "neither HOME nor KUBECONFIG is set: set one to say which file is yours")
-        }
-        guard !file.isAdministratorFile(of: options) else { return "\(file.path) is the cluster's own; nothing to do." }
-        do {
-            return try file.add(options)
-        } catch {
-            throw BootstrapError(.file, "the cluster could not be added to \(file.path): \(error)")
-        }
+        try await KubeconfigExport(
+            merge: self.merge,
+            server: self.server,
+            user: self.user,
+            role: self.role,
+            namespace: self.namespace,
+            validity: self.validity,
+            logger: self.logging.logger()
+        ).run(self.node.options())
     }
 }

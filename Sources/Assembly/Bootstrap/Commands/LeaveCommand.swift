@@ -1,12 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import Identity
-internal import KubernetesAPI
-internal import KubernetesClient
-internal import Logging
-internal import Store
-internal import Transport
-internal import Wire
 
 /// `martlet leave`: takes this machine out of its cluster, which goes on.
 struct LeaveCommand: AsyncParsableCommand {
@@ -22,90 +15,6 @@ struct LeaveCommand: AsyncParsableCommand {
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
-        let options = try self.node.options()
-        let (console, logger) = (Console(), self.logging.logger())
-        let remedy = "run `martlet reset` here and `kubectl delete node \(options.nodeName)` on a control plane"
-        guard !options.isInKubeadmCluster else {
-            throw BootstrapError(.notPermitted, "in kubeadm's clusters no node can delete itself: \(remedy)")
-        }
-        let others = options.isWorker ? [] : try await Self.otherControlPlanes(of: options, logger: logger)
-        guard options.isWorker || !others.isEmpty else {
-            throw BootstrapError(.badOption, "this control plane knows no other: `martlet reset` deletes it for good")
-        }
-        let plan = try ResetPlan(options)
-        let heading = "This removes the Node \(options.nodeName) from its cluster, and for good:"
-        let deletesVolumes = try self.removal.ask(about: plan, heading: heading, console: console)
-        do {
-            if !options.isWorker {
-                try await Self.leave(others, options, console: console, logger: logger)
-            } else {
-                try await console.step("Node") { try await Self.askForDeletion(options, logger: logger) }
-            }
-        } catch {
-            let next = options.isWorker ? "try again, or \(remedy)" : "start all control planes, and try again"
-            throw BootstrapError(.notReady, "the cluster did not let this node go (\(error)): \(next)")
-        }
-        try await ClusterTeardown(options: options, plan: plan, console: console, logger: logger)
-            .reset(deletingVolumes: deletesVolumes)
-    }
-
-    /// The addresses of the other control planes.
-    private static func otherControlPlanes(of options: ClusterOptions, logger: Logger) async throws -> [String] {
-        guard options.externalStore != nil else {
-            return try StoreMembership(options, logger: logger).others.compactMap { HTTPURL(origin: $0.url)?.host }
-        }
-        let servers = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
-            try await $0.get(DiscoveryV1.EndpointSlice.self, namespace: "default", name: "kubernetes")
-        }
-        return servers.endpoints.flatMap(\.addresses).filter { $0 != options.nodeAddress }
-    }
-
-    private static func leave(
-        _ hosts: [String],
-        _ options: ClusterOptions,
-        console: Console,
-        logger: Logger
-    ) async throws {
-        let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
-        if options.externalStore == nil {
-            try await console.step("store member") { try await StoreMembership(options, logger: logger).leave() }
-        }
-        // Its kubelet would make the Node anew.
-        try await ProcessLock.endHolder(path: ClusterLayout(options).pidFile)
-        try await console.step("Node") {
-            var failure: (any Error)?
-            for host in hosts {
-                var configuration = identity.clientConfiguration(.reconciler)
-                configuration.endpoint = .tcp(host: host, port: options.securePort)
-                do {
-                    return try await KubernetesClient.with(configuration, logger: logger) {
-                        try await $0.delete(CoreV1.Node.self, name: options.nodeName)
-                    }
-                } catch let error as StatusError where error.isNotFound {
-                    return
-                } catch {
-                    failure = error
-                }
-            }
-            if let failure { throw failure }
-        }
-    }
-
-    private static func askForDeletion(_ options: ClusterOptions, logger: Logger) async throws {
-        try await KubernetesClient.with(kubeconfig: ClusterLayout(options).kubeletKubeconfig, logger: logger) {
-            client in
-            do {
-                guard try await client.get(CoreV1.Node.self, name: options.nodeName).mayLeave else {
-                    throw BootstrapError(.notPermitted, "only an administrator can delete a Node that has taints")
-                }
-                try await client.mark(node: options.nodeName, annotations: [NodeRegistration.leavingAnnotation: "true"])
-                while true {
-                    _ = try await client.get(CoreV1.Node.self, name: options.nodeName)
-                    try await SystemWallClock().sleep(for: .milliseconds(100))
-                }
-            } catch let error as StatusError where error.isNotFound {
-                return
-            }
-        }
+        try await NodeDeparture(removal: self.removal, logger: self.logging.logger()).run(self.node.options())
     }
 }

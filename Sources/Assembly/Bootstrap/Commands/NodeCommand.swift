@@ -15,14 +15,7 @@ struct NodeCommand: AsyncParsableCommand {
         @OptionGroup var installed: InstalledNode
 
         func find() throws -> (node: LocalNode, cluster: LocalCluster) {
-            guard let cluster = LocalCluster(try self.installed.options()) else {
-                throw BootstrapError(.badOption, "this cluster was not made by `martlet up --nodes`")
-            }
-            guard let node = cluster.nodes.first(where: { $0.name == self.name }) else {
-                let names = cluster.nodes.map(\.name)
-                throw BootstrapError(.badOption, "there is no node \(self.name), only \(OwnedDirectory.list(names))")
-            }
-            return (node, cluster)
+            try LocalCluster.find(self.name, in: self.installed.options())
         }
     }
 

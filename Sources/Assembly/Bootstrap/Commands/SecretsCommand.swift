@@ -33,13 +33,7 @@ struct SecretsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let path = ClusterLayout(try self.cluster.options()).encryption
-            let installed = try? InstalledNode.options(in: self.cluster.dataDir)
-            if let file = installed?.userEncryptionPath {
-                throw BootstrapError(.badOption, "the keys of this cluster are in \(file): add the new one there")
-            }
-            // Where there may be other control planes, all must know the key before any uses it.
-            let rotation = try installed.flatMap { $0.isMultiNode ? try KeyRotation($0) : nil }
-            for name in try await rotation?.rotateEncryptionKey() ?? EncryptionKeys.rotate(path) {
+            for name in try await EncryptionKeys.rotate(path, ofNodeIn: self.cluster.dataDir) {
                 Console().line("\(path) has a new primary key \(name); older keys remain for decryption")
             }
         }

@@ -23,7 +23,7 @@ struct StopCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         let console = Console()
-        guard !plan.parts.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
+        guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
         let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
         try await teardown.stop(includingPods: self.all)
     }

@@ -4,7 +4,6 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Wire
 
 /// `martlet token`: bootstrap tokens, with kubeadm's subcommands and flags.
 struct TokenCommand: AsyncParsableCommand {
@@ -108,38 +107,5 @@ struct TokenCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Print a random token without creating it.")
 
         func run() { Console().line(BootstrapToken().text) }
-    }
-}
-
-extension BootstrapToken {
-    /// The group of the tokens with which nodes may join, as kubeadm names it.
-    static let nodeGroup = "\(Self.group):kubeadm:default-node-token"
-
-    /// Reads a token from the command line; the error does not repeat it.
-    static func parse(_ text: String) throws(BootstrapError) -> BootstrapToken {
-        if let token = BootstrapToken(text) { return token }
-        throw BootstrapError(.badOption, "a bootstrap token has the form [a-z0-9]{6}.[a-z0-9]{16}")
-    }
-}
-
-extension BootstrapToken.Record {
-    /// A token for joining nodes, from the texts of flags; a random one for nil.
-    init(token: String?, ttl: String, description: String) throws {
-        guard let nanoseconds = DurationText.decode(ttl), nanoseconds == 0 || nanoseconds >= 2_000_000_000 else {
-            throw BootstrapError(.badOption, "the TTL \(ttl) is neither 0 nor a duration of at least 2s, such as 24h")
-        }
-        self.init(try token.map(BootstrapToken.parse) ?? BootstrapToken())
-        if nanoseconds > 0 { self.expiration = SystemWallClock().now().secondsSinceEpoch + nanoseconds / 1_000_000_000 }
-        self.extraGroups = [BootstrapToken.nodeGroup]
-        self.description = description
-    }
-
-    var secret: CoreV1.Secret {
-        CoreV1.Secret {
-            $0.metadata.namespace = BootstrapToken.namespace
-            $0.metadata.name = BootstrapToken.secretName(id: self.token.id)
-            $0.type = BootstrapToken.secretType
-            $0.data = self.data
-        }
     }
 }

@@ -1,7 +1,5 @@
 internal import ArgumentParser
 internal import Core
-internal import Linux
-internal import Logging
 
 /// `martlet up`: a whole cluster on this machine. It is synchronous, since its process forks: see `ForkedProcess`.
 struct UpCommand: ParsableCommand {
@@ -48,72 +46,14 @@ struct UpCommand: ParsableCommand {
 
     func run() throws {
         try HostRequirements.check()
-        var configuration = try ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2)))
-        try configuration.assume(configuration.savedRole)
-        var options = try configuration.options()
-        options.forcesNewCluster = self.forceNewCluster
-        do {
-            try self.check(options)
-        } catch {
-            throw configuration.explaining(error)
-        }
-        try self.start(options, configuration)
-    }
-
-    private func check(_ options: ClusterOptions) throws {
-        if self.sample {
-            guard self.detach || options.localNodes != nil else { throw ValidationError("--sample needs --detach") }
-            guard !options.isWorker, options.externalRuntime == nil else {
-                throw ValidationError("--sample needs a control plane with the built-in runtime")
-            }
-        }
-        guard !self.forceNewCluster || !options.isWorker && options.externalStore == nil else {
-            throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
-        }
-        // The other nodes, and the certificates, go by these.
-        if options.isMultiNode { try options.checkUnchanged(["--node-name", "--pod-cidr"]) }
-    }
-
-    private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {
-        let report = try self.readyDescriptor.map { try Descriptor(inherited: $0, flag: "--ready-descriptor") }
-        let lock = try self.lockDescriptor.map {
-            try ProcessLock(inherited: Descriptor(inherited: $0, flag: "--lock-descriptor"))
-        }
-        let listener = try self.listenerDescriptor.map {
-            try Descriptor(inherited: $0, flag: "--listener-descriptor").duplicate()
-        }
-        var options = options
-        options.inheritsListener = listener != nil
-        let (console, logger, hasSample) = (Console(), self.logging.logger(), self.sample)
-        if let local = LocalCluster(options) {
-            AsyncMain.run { try await local.start(configuration, console: console, withSample: hasSample) }
-        }
-        let layout = ClusterLayout(options)
-        let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
-        let prepare: @Sendable () async throws -> Void = { [options, detach] in
-            let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }
-            if let running, try await running.becomesReady(changed: configuration.changed) {
-                console.line(running.summary)
-                if UserKubeconfig.isOffered(by: options) { console.line(UserKubeconfig.offer(options)) }
-            } else {
-                try await configuration.claimMachine(Preflight(options: options))
-                guard detach else { return }
-                let arguments = CommandLine.arguments.dropFirst().filter { !["--detach", "--sample"].contains($0) }
-                try await BackgroundProcess(layout: layout, console: console).start(arguments)
-            }
-            if hasSample { try await SampleWorkload(options: options, console: console, logger: logger).run() }
-        }
-        if self.detach { AsyncMain.run(prepare) }
-        try ForkedProcess.run(prepare)
-        if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
-        try ForegroundCluster(
-            options: options,
-            configuration: configuration,
-            console: console,
-            logger: logger,
-            report: report,
-            lock: lock,
-            listener: listener
-        ).run()
+        try NodeStart(
+            detach: self.detach,
+            sample: self.sample,
+            forceNewCluster: self.forceNewCluster,
+            readyDescriptor: self.readyDescriptor,
+            lockDescriptor: self.lockDescriptor,
+            listenerDescriptor: self.listenerDescriptor,
+            logger: self.logging.logger()
+        ).run(ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2))))
     }
 }

@@ -7,7 +7,7 @@ internal import Linux
 /// The node has saved its settings, and what the configuration file said when it did so. A key that has changed in the
 /// file since then replaces the saved value, and a flag on the command line replaces both. This is the three-way merge
 /// of `kubectl apply`.
-struct ClusterConfiguration: Sendable {
+package struct ClusterConfiguration: Sendable {
     /// The settings that make a machine the node that it is. `init`, `join` and `restore` save them even where they are
     /// defaults, which may be others tomorrow.
     private static let identity: Set = [
@@ -29,7 +29,7 @@ struct ClusterConfiguration: Sendable {
 
     /// Reads the sources. Nothing is written, and the values are checked only by `options()`.
     /// - Parameter arguments: the command line, after the argument parser has accepted it.
-    init(arguments: [String]) throws {
+    package init(arguments: [String]) throws {
         let given = try CommandLineSettings(arguments)
         let named = given.filePath.map {
             SettingsFile.directory("dataDirectory", in: $0) ?? ClusterOptions.defaultDataDirectory

@@ -78,10 +78,10 @@ extension ClusterOptions {
             "--port": "\(self.kubeletPort)", "--healthz-port": "0", "--cgroup-root": "/" + self.cgroupName,
             "--seccomp-default": "\(self.seccompDefault)", "--pod-max-pids": "\(self.podProcessesMax)",
         ]
-        let command = try KubeletCommand.checked(SavedFlags.arguments(defaults) + self.arguments(of: .kubelet))
+        let flags = try KubeletFlags.checked(SavedFlags.arguments(defaults) + self.arguments(of: .kubelet))
         var configuration: Kubelet.Configuration
         do {
-            configuration = try command.settings()
+            configuration = try flags.settings()
         } catch {
             throw BootstrapError(.badOption, "kubelet: \(error)")
         }

@@ -15,9 +15,9 @@ enum InitPhase: String, CaseIterable, Sendable {
 }
 
 /// kubeadm's configuration file (`kubeadm.k8s.io/v1beta4`, and v1beta3 where it is the same) as flags. Pure.
-struct KubeadmConfiguration: Equatable {
+package struct KubeadmConfiguration: Equatable {
     /// The command that reads the file.
-    enum Command {
+    package enum Command {
         case initialization, join
     }
 
@@ -215,12 +215,15 @@ struct KubeadmConfiguration: Equatable {
 }
 
 /// The flags that `init` and `join` have from kubeadm.
-struct KubeadmFlags: ParsableArguments {
+package struct KubeadmFlags: ParsableArguments {
     @Flag(help: "Run the checks, print the node's settings, and change nothing.") var dryRun = false
+
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
 
     /// The arguments after the name of the command. A file of kubeadm's after `--config` is replaced by its fields,
     /// which the other arguments override.
-    static func arguments(for command: KubeadmConfiguration.Command) throws -> [String] {
+    package static func arguments(for command: KubeadmConfiguration.Command) throws -> [String] {
         var given = Array(CommandLine.arguments.dropFirst(2))
         guard let path = try CommandLineSettings(given).filePath else { return given }
         let file: KubeadmConfiguration

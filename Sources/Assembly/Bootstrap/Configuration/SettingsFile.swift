@@ -4,13 +4,14 @@ internal import Linux
 /// The settings in a file of kind `ClusterConfiguration`, and in the files of the directory `FILE.d` beside it.
 ///
 /// Those are read after it, in the order of their names. Each key replaces the whole value that earlier files gave it.
-struct SettingsFile: Sendable {
-    static let defaultPath = "/etc/martlet/config.yaml"
+package struct SettingsFile: Sendable {
+    /// The path of the configuration file that is read unless `--config` names another.
+    package static let defaultPath = "/etc/martlet/config.yaml"
     static let (apiVersion, kind) = ("martlet.io/v1", "ClusterConfiguration")
     private static let bytesMax = 1 << 20
 
     /// The data directory of the machine's own cluster, for commands that are not told of another.
-    static let dataDirectory =
+    package static let dataDirectory =
         Self.directory("dataDirectory", in: Self.defaultPath) ?? ClusterOptions.defaultDataDirectory
     /// Its state directory, likewise.
     static let stateDirectory =

@@ -1,10 +1,10 @@
 internal import ArgumentParser
-internal import Documents
+package import Documents
 
 /// The documentation of all settings, made from the help of their flags, as text, as Markdown and as a JSON schema.
-struct SettingsReference {
+package struct SettingsReference {
     /// The documentation of one setting.
-    struct Entry {
+    package struct Entry {
         let setting: Setting
         var help: String
         /// The default as the text of a flag; nil where there is none, or `help` describes it.
@@ -27,14 +27,16 @@ struct SettingsReference {
         "kubelet.staticPodPath": "Directory of static pod manifests; by default manifests in the data directory.",
     ]
 
-    let entries: [Entry]
+    /// The description of every setting, in the order of `Setting.all`.
+    package let entries: [Entry]
 
-    init() throws {
+    /// Collects the descriptions and defaults from the help texts of the flags.
+    package init() throws {
         let own = try Self.help(of: ClusterOptions.Flags.self)
         let components: [Setting.Component: [String: JSONValue]] = [
             .apiServer: try Self.help(of: ClusterOptions.ServerFlags.self),
             .controllerManager: try Self.help(of: NodeLifecycleFlags.self),
-            .kubelet: try Self.help(of: KubeletCommand.self),
+            .kubelet: try Self.help(of: KubeletFlags.self),
         ]
         // The flags' own defaults follow this machine's configuration file.
         let directories = [
@@ -59,14 +61,14 @@ struct SettingsReference {
     }
 
     /// The entries for a key and for the keys below it, or for a flag.
-    func entries(for name: String) throws -> [Entry] {
+    package func entries(for name: String) throws -> [Entry] {
         let found = self.entries.filter { $0.setting.isNamed(name) }
         guard found.isEmpty else { return found }
         throw BootstrapError(.badOption, "there is no key \(name)\(Setting.hint(name, among: Setting.all.map(\.path)))")
     }
 
     /// The paragraph about one setting that `martlet config explain` prints.
-    static func text(of entry: Entry) -> String {
+    package static func text(of entry: Entry) -> String {
         let facts = [
             entry.defaultValue.map { "Default: \($0)" }, entry.usage.map { "Flag: \($0)" },
             "Applies to: \(entry.setting.scope.summary)",
@@ -75,8 +77,8 @@ struct SettingsReference {
         return "\(entry.setting.path) (\(entry.setting.form.summary))\n" + lines.map { "    \($0)\n" }.joined()
     }
 
-    /// The page of the user guide.
-    var markdown: String {
+    /// The reference page of the user guide, in Markdown.
+    package var markdown: String {
         var text = """
             # Configuration reference
 
@@ -105,7 +107,7 @@ struct SettingsReference {
     }
 
     /// The JSON schema (draft 7) of the file, for editors.
-    var schema: JSONValue {
+    package var schema: JSONValue {
         var root = self.schema(below: "")
         var properties = root["properties"]?.object ?? JSONObject()
         properties["apiVersion"] = ["const": .string(SettingsFile.apiVersion)]

@@ -23,7 +23,7 @@ extension ClusterIdentity {
 
     /// Writes the administrator's kubeconfig, unless it says the same already. Contexts and whatever else others have
     /// put into the file stay.
-    func writeKubeconfig() throws {
+    package func writeKubeconfig() throws {
         let path = self.options.kubeconfigPath
         let own = self.kubeconfig
         let saved = try? Kubeconfig(path: path)

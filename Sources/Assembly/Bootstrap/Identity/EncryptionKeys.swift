@@ -4,7 +4,7 @@ internal import Linux
 internal import Store
 
 /// The file with the keys under which a cluster's secrets lie in its store.
-enum EncryptionKeys {
+package enum EncryptionKeys {
     private static let secretBytes = 32
 
     /// Makes the file if there is none. Throws where the store holds what only a lost file can open.
@@ -48,7 +48,7 @@ enum EncryptionKeys {
     }
 
     /// Makes a file with a new key where there is none.
-    static func make(_ path: String) throws {
+    package static func make(_ path: String) throws {
         guard try KeyFile.read(path) == nil else {
             throw BootstrapError(.badOption, "\(path) already exists: `martlet secrets rotate` adds a new key to it")
         }
@@ -68,5 +68,18 @@ enum EncryptionKeys {
     static func secret() -> [UInt8] {
         var generator = SystemRandomNumberGenerator()
         return (0..<Self.secretBytes).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
+    }
+
+    /// Makes a new primary key in the file at `path`, and on all other control planes of the node's cluster.
+    /// - Returns: the names of the new keys.
+    /// - Throws: `BootstrapError` if the user's own EncryptionConfiguration has the keys.
+    package static func rotate(_ path: String, ofNodeIn dataDirectory: String) async throws -> [String] {
+        let installed = try? InstalledNode.options(in: dataDirectory)
+        if let file = installed?.userEncryptionPath {
+            throw BootstrapError(.badOption, "the keys of this cluster are in \(file): add the new one there")
+        }
+        // Where there may be other control planes, all must know the key before any uses it.
+        let rotation = try installed.flatMap { $0.isMultiNode ? try KeyRotation($0) : nil }
+        return try await rotation?.rotateEncryptionKey() ?? Self.rotate(path)
     }
 }

@@ -17,7 +17,7 @@ struct AuthorityRotated: Error, CustomStringConvertible {
 ///
 /// A generation is published in a ConfigMap, sealed under a key that follows from the store's CA key, which only
 /// control planes have. Each node says in annotations what it uses, and nothing is published before all use the last.
-struct KeyRotation: Sendable {
+package struct KeyRotation: Sendable {
     static let configMap = ObjectKey(namespace: "kube-system", name: "martlet-keys")
     /// The SHA-256 of the CA bundle that a node trusts, once its certificates are from the first CA in it.
     static let bundleAnnotation = "martlet.io/ca-bundle"
@@ -29,7 +29,7 @@ struct KeyRotation: Sendable {
     private static let afterPublishing = "nodes follow when they are back: run this command again to finish"
 
     /// A CA or key that is rotated in stages. The value names it in the ConfigMap's annotations.
-    enum Subject: String, CaseIterable {
+    package enum Subject: String, CaseIterable {
         case clusterAuthority = "ca"
         case storeAuthority = "store-ca"
         case serviceAccountKey = "sa-key"
@@ -39,7 +39,7 @@ struct KeyRotation: Sendable {
     }
 
     /// A step in the rotation of a `Subject`.
-    enum Stage: Int, CaseIterable {
+    package enum Stage: Int, CaseIterable {
         /// The new key is trusted, and the old one still signs.
         case trust = 1
         /// The new key signs, and the old one is still trusted.
@@ -51,7 +51,8 @@ struct KeyRotation: Sendable {
     private let options: ClusterOptions
     private let logger = Logger(label: "martlet")
 
-    init(_ options: ClusterOptions) throws {
+    /// Prepares a rotation from this node. Throws `BootstrapError` if the node cannot rotate keys.
+    package init(_ options: ClusterOptions) throws {
         guard options.isMultiNode else {
             let remedy = "`martlet stop` and `martlet init` make it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
@@ -78,7 +79,7 @@ struct KeyRotation: Sendable {
     /// Carries out the next stage of a rotation, or finishes one that was interrupted, and calls `report` with it.
     ///
     /// The operator has work to do between the stages, so none begins before the last one has been reported.
-    func advance(_ subject: Subject, now: Instant, report: (Stage) -> Void) async throws {
+    package func advance(_ subject: Subject, now: Instant, report: (Stage) -> Void) async throws {
         let stage: Stage
         if let unfinished = try await self.unfinishedStage(of: subject) {
             stage = unfinished.stage

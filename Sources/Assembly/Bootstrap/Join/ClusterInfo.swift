@@ -1,14 +1,14 @@
 internal import Controllers
 internal import Core
-internal import Identity
+package import Identity
 internal import KubernetesAPI
-internal import KubernetesClient
+package import KubernetesClient
 internal import Logging
 internal import Transport
 internal import Wire
 
 /// The ConfigMap `cluster-info`: the cluster's address and CA, signed with each bootstrap token.
-struct ClusterInfo {
+package struct ClusterInfo {
     /// The one API path that anonymous clients may ask for.
     static let path = "/api/v1/namespaces/\(Self.key.namespace)/configmaps/\(Self.key.name)"
     private static let key = BootstrapSigner.clusterInfo
@@ -17,8 +17,8 @@ struct ClusterInfo {
     let authorityPEM: String
     private let data: [String: String]
 
-    /// Reads it from the API server.
-    init(_ client: KubernetesClient) async throws {
+    /// Reads the ConfigMap from the API server. Throws if the cluster is not one that others can join.
+    package init(_ client: KubernetesClient) async throws {
         do {
             self.data = try await client.get(CoreV1.ConfigMap.self, namespace: Self.key.namespace, name: Self.key.name)
                 .data
@@ -86,8 +86,10 @@ struct ClusterInfo {
         self.data[token.signatureKey] == token.signature(of: self.data["kubeconfig"] ?? "")
     }
 
-    /// The line to paste on another machine, once the token has signed: it works as soon as it is printed.
-    static func joinCommand(for record: BootstrapToken.Record, _ client: KubernetesClient) async throws -> String {
+    /// Waits until `cluster-info` is signed with the token, and returns the `martlet join` command that uses it.
+    package static func joinCommand(for record: BootstrapToken.Record, _ client: KubernetesClient) async throws
+        -> String
+    {
         let token = record.token
         var info = try await ClusterInfo(client)
         while !info.isSigned(by: token) {

@@ -3,17 +3,18 @@ internal import Core
 internal import KubernetesAPI
 
 /// The address at which nodes reach the API server: an IP address or a DNS name, and a port.
-struct ControlPlaneEndpoint: Hashable, Sendable, CustomStringConvertible {
+package struct ControlPlaneEndpoint: Hashable, Sendable, CustomStringConvertible {
     var host: String
     var port: Int
 
-    var description: String { "\(self.host.asURLHost):\(self.port)" }
+    /// The endpoint as `HOST:PORT`.
+    package var description: String { "\(self.host.asURLHost):\(self.port)" }
     var url: String { "https://\(self)" }
 }
 
 extension ControlPlaneEndpoint: ExpressibleByArgument {
     /// Reads `HOST` or `HOST:PORT`, there with an IPv6 address in brackets; the port is 6443 by default.
-    init?(argument: String) {
+    package init?(argument: String) {
         let text = IPAddress(argument) == nil ? argument.lowercased() : argument.asURLHost
         let colon = text.hasSuffix("]") ? nil : text.lastIndex(of: ":")
         let name = String(text[..<(colon ?? text.endIndex)])

@@ -1,11 +1,11 @@
 internal import Core
 internal import Identity
-internal import KubernetesClient
-internal import Logging
+package import KubernetesClient
+package import Logging
 
 extension KubernetesClient {
     /// Runs `body`, and shuts the client down however that ends.
-    func shutdown<Result>(after body: () async throws -> Result) async throws -> Result {
+    package func shutdown<Result>(after body: () async throws -> Result) async throws -> Result {
         do {
             let result = try await body()
             await self.shutdown()
@@ -26,8 +26,8 @@ extension KubernetesClient {
         return try await client.shutdown { try await withStepTimeout("the control plane") { try await body(client) } }
     }
 
-    /// The same with the server and the credentials of a kubeconfig.
-    static func with<Result: Sendable>(
+    /// Runs `body` with a client for the server and the credentials of a kubeconfig, and shuts it down afterwards.
+    package static func with<Result: Sendable>(
         kubeconfig path: String,
         logger: Logger,
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Result

@@ -1,4 +1,4 @@
-internal import Identity
+package import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
@@ -53,7 +53,7 @@ enum UploadedCertificates {
 
 extension CertificateKey {
     /// Reads a key from the command line; the error does not repeat it.
-    static func parse(_ text: String) throws(BootstrapError) -> CertificateKey {
+    package static func parse(_ text: String) throws(BootstrapError) -> CertificateKey {
         if let key = CertificateKey(text) { return key }
         throw BootstrapError(.badOption, "a certificate key has 64 hexadecimal digits")
     }

@@ -7,9 +7,9 @@ internal import Proxy
 internal import Runtime
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
-struct LocalCluster: Sendable {
-    /// The flags that ask for one.
-    struct Flags: ParsableArguments {
+package struct LocalCluster: Sendable {
+    /// The flags that ask for a cluster of local nodes.
+    package struct Flags: ParsableArguments {
         @Option(help: "Run this many nodes, each in namespaces of its own and in the background: see `martlet node`.")
         var nodes: Int?
         @Option(help: "With --nodes: the number of control planes among them.") var controlPlanes = 1
@@ -20,6 +20,9 @@ struct LocalCluster: Sendable {
                 """
         )
         var nodesCIDR: String?
+
+        /// Creates the flags for the argument parser to fill in.
+        package init() {}
 
         func networks() throws -> [CIDR]? { try self.nodesCIDR.map { try FamilyList.ranges($0, flag: "--nodes-cidr") } }
 
@@ -79,6 +82,20 @@ struct LocalCluster: Sendable {
     /// The control planes come first.
     var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
 
+    /// Looks up a node by its name. Throws `BootstrapError` if there is none, or if the cluster has no local nodes.
+    package static func find(_ name: String, in options: ClusterOptions) throws -> (
+        node: LocalNode, cluster: LocalCluster
+    ) {
+        guard let cluster = LocalCluster(options) else {
+            throw BootstrapError(.badOption, "this cluster was not made by `martlet up --nodes`")
+        }
+        guard let node = cluster.nodes.first(where: { $0.name == name }) else {
+            let names = cluster.nodes.map(\.name)
+            throw BootstrapError(.badOption, "there is no node \(name), only \(OwnedDirectory.list(names))")
+        }
+        return (node, cluster)
+    }
+
     private var bridge: String { "mnodes" + self.options.suffix }
     private var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
 
@@ -133,7 +150,7 @@ struct LocalCluster: Sendable {
     }
 
     /// Starts one node again.
-    func start(_ node: LocalNode) async throws {
+    package func start(_ node: LocalNode) async throws {
         try await self.makeNetwork()
         try await node.powerOn()
         try await Self.run(node)

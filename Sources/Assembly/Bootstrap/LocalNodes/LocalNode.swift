@@ -7,7 +7,7 @@ internal import Proxy
 ///
 /// `unshare` holds the namespaces, and its child is their first process: when that ends the kernel ends all others, as
 /// a power cut would.
-struct LocalNode: Sendable {
+package struct LocalNode: Sendable {
     let options: ClusterOptions
     let isControlPlane: Bool
     /// The networks of all nodes, whose first addresses are the host's.
@@ -87,7 +87,7 @@ struct LocalNode: Sendable {
     }
 
     /// Ends all of the machine's processes at once, and removes what a reboot would.
-    func powerOff() async throws {
+    package func powerOff() async throws {
         let processes = self.processes.compactMap { try? ProcessHandle(pid: $0) }
         for process in processes { try process.signal(SIGKILL) }
         for process in processes { _ = try process.waitForExit(milliseconds: 10_000) }
@@ -100,7 +100,7 @@ struct LocalNode: Sendable {
     }
 
     /// Stops all of the machine's processes by SIGSTOP; its kernel goes on accepting connections.
-    func pause() {
+    package func pause() {
         var stopped: Set<Int32> = []
         // One may have started another meanwhile.
         while case let more = self.processes.subtracting(stopped), !more.isEmpty {
@@ -109,11 +109,13 @@ struct LocalNode: Sendable {
         }
     }
 
-    /// Pulls the machine's network cable.
-    func disconnect() async throws { try await Program.required("ip").run(["link", "set", self.link, "nomaster"]) }
+    /// Cuts the machine off from the network by taking its link out of the bridge.
+    package func disconnect() async throws {
+        try await Program.required("ip").run(["link", "set", self.link, "nomaster"])
+    }
 
     /// The arguments of `nsenter` that run a command on the machine.
-    func entering(_ command: [String]) throws -> [String] {
+    package func entering(_ command: [String]) throws -> [String] {
         guard let pid = self.holder else {
             throw BootstrapError(.notReady, "\(self.name) is off: `martlet node start \(self.name)` starts it")
         }
@@ -135,5 +137,5 @@ struct LocalNode: Sendable {
         }
     }
 
-    private var processes: Set<Int32> { self.holder.map { ProcessMeter.families(of: [$0]) } ?? [] }
+    private var processes: Set<Int32> { self.holder.map { ProcessTree.families(of: [$0]) } ?? [] }
 }

@@ -13,7 +13,8 @@ package struct AdmissionOptions: Hashable, Sendable {
     /// Configuration of the admission plugins.
     package var configuration = AdmissionConfiguration()
 
-    func apply(to server: inout APIServer.Configuration) {
+    /// Copies the admission settings into the API server's configuration.
+    package func apply(to server: inout APIServer.Configuration) {
         server.enabledAdmissionPlugins = self.enabled
         server.disabledAdmissionPlugins = self.disabled
         server.admission = self.configuration

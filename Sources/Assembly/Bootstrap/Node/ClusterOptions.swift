@@ -5,7 +5,8 @@ internal import Proxy
 
 /// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
 package struct ClusterOptions: Hashable, Sendable {
-    static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
+    /// The path of the administrator's kubeconfig unless `--kubeconfig` names another.
+    package static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
     static let defaultDataDirectory = "/var/lib/martlet"
     static let defaultStateDirectory = "/run/martlet"
     static let defaultRegistryConfigPath = "/etc/martlet/certs.d"

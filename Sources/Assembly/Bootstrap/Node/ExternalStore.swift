@@ -1,21 +1,26 @@
 internal import APIServer
-internal import ArgumentParser
+package import ArgumentParser
 internal import Core
-internal import Logging
-internal import Store
+package import Logging
+package import Store
 internal import Transport
 
 /// An etcd cluster that holds the objects in place of the built-in store.
-struct ExternalStore: Hashable, Sendable {
-    /// The flags of kube-apiserver that name one.
-    struct Flags: ParsableArguments {
+package struct ExternalStore: Hashable, Sendable {
+    /// The flags of kube-apiserver that name an etcd cluster and the credentials for it.
+    package struct Flags: ParsableArguments {
+        /// The URLs of the etcd servers, separated by commas.
         @Option(help: "URLs of an etcd cluster to use instead of the built-in store, separated by commas.")
-        var etcdServers: String?
+        package var etcdServers: String?
         @Option(help: "CA bundle for verifying etcd (PEM).") var etcdCafile: String?
         @Option(help: "Client certificate for etcd (PEM).") var etcdCertfile: String?
         @Option(help: "Private key for --etcd-certfile.") var etcdKeyfile: String?
 
-        func store() throws -> ExternalStore? {
+        /// Creates the flags for the argument parser to fill in.
+        package init() {}
+
+        /// Returns the etcd cluster that the flags name, or nil if they name none. Throws if they are inconsistent.
+        package func store() throws -> ExternalStore? {
             let texts = (self.etcdServers ?? "").split(separator: ",").map(String.init)
             let urls = try texts.map { text in
                 if let url = HTTPURL(origin: text) { return url }
@@ -74,7 +79,7 @@ struct ExternalStore: Hashable, Sendable {
     }
 
     /// Runs `body` with a client and with the cache that an API server reads from, and closes both however it ends.
-    func run(
+    package func run(
         _ files: CertificateFiles,
         logger: Logger,
         preparing prepare: (EtcdStore) async throws -> Void = { _ in },

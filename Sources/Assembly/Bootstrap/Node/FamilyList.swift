@@ -1,8 +1,9 @@
 internal import Core
 
 /// Flags with one value per IP family, separated by a comma, the primary family's first.
-enum FamilyList {
-    static func ranges(_ text: String, flag: String) throws(BootstrapError) -> [CIDR] {
+package enum FamilyList {
+    /// Parses CIDR ranges that are separated by a comma, at most one of each IP family. The error names the flag.
+    package static func ranges(_ text: String, flag: String) throws(BootstrapError) -> [CIDR] {
         let ranges = Self.parts(text).compactMap(CIDR.init(network:))
         guard Set(ranges.map(\.family)).count == Self.parts(text).count else {
             throw BootstrapError(.badOption, "\(flag) \(text) is not a CIDR, or one of IPv4 and one of IPv6")

@@ -2,20 +2,28 @@ internal import Core
 internal import Glibc
 internal import Ingress
 internal import Linux
-internal import Logging
+package import Logging
 internal import Proxy
 internal import Runtime
 
 /// Removes what a cluster leaves on a machine. Every step does nothing where there is nothing, so that it can be run
 /// again after a failure.
-struct ClusterTeardown {
+package struct ClusterTeardown {
     let options: ClusterOptions
     let plan: ResetPlan
     let console: Console
     let logger: Logger
 
-    /// `martlet stop`: the data stay.
-    func stop(includingPods: Bool) async throws {
+    /// Prepares to stop or remove what the plan has found. Nothing is changed yet.
+    package init(options: ClusterOptions, plan: ResetPlan, console: Console, logger: Logger) {
+        self.options = options
+        self.plan = plan
+        self.console = console
+        self.logger = logger
+    }
+
+    /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
+    package func stop(includingPods: Bool) async throws {
         guard includingPods || self.localCluster != nil else {
             try await self.endProcesses(ClusterLayout(self.options))
             return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")
@@ -39,8 +47,8 @@ struct ClusterTeardown {
         withExtendedLifetime(lock) {}
     }
 
-    /// `martlet reset`: nothing stays but the volumes that hold data, unless those are to go too.
-    func reset(deletingVolumes: Bool) async throws {
+    /// Removes the cluster from the machine (`martlet reset`). Volumes that hold data stay unless they are to go too.
+    package func reset(deletingVolumes: Bool) async throws {
         let layout = ClusterLayout(self.options)
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
@@ -100,9 +108,9 @@ struct ClusterTeardown {
 
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
 
-    /// As `kubeadm reset` does: a member that is gone would count against the quorum of the others.
+    /// Removes this node's member from the store, as `kubeadm reset` does, so that it does not count against the quorum.
     /// - Parameter force: go on if the member cannot be removed.
-    func leaveStore(force: Bool) async throws {
+    package func leaveStore(force: Bool) async throws {
         guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
             !membership.others.isEmpty
         else { return }

@@ -2,7 +2,7 @@ internal import Linux
 internal import LocalVolumes
 
 /// The plan of everything `martlet reset` removes, computed before anything is touched.
-struct ResetPlan: Sendable {
+package struct ResetPlan: Sendable {
     /// One of the cluster's directories.
     struct Part: Sendable {
         var directory: OwnedDirectory
@@ -22,8 +22,11 @@ struct ResetPlan: Sendable {
     /// The process that runs the cluster.
     let process: Int32?
 
+    /// True if none of the directories holds a cluster.
+    package var isEmpty: Bool { self.parts.isEmpty }
+
     /// Looks at the machine. Throws where a directory is not this cluster's.
-    init(_ options: ClusterOptions) throws {
+    package init(_ options: ClusterOptions) throws {
         self.parts = try OwnedDirectory.all(options).compactMap { directory in
             switch try directory.content() {
             case .nothing:

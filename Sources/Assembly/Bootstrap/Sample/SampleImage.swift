@@ -1,18 +1,19 @@
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import Linux
 internal import Proxy
-internal import Runtime
+package import Runtime
 internal import Wire
 
 /// The sample's image, made from the machine's own static busybox: no network is needed.
-struct SampleImage {
-    static let name = "martlet.local/hello:1"
+package struct SampleImage {
+    /// The name under which the image is stored.
+    package static let name = "martlet.local/hello:1"
 
     /// The port at which the image's server answers with the name of its pod.
     static let port = 8080
 
-    /// Asks that server every second.
-    static var probe: CoreV1.Probe {
+    /// A probe that asks the image's web server every second.
+    package static var probe: CoreV1.Probe {
         CoreV1.Probe {
             $0.periodSeconds = 1
             $0.handler.httpGet = CoreV1.HTTPGetAction {
@@ -27,7 +28,7 @@ struct SampleImage {
     ]
 
     /// Makes and imports the image, unless the store has it.
-    static func ensure(in store: ImageStore, scratch: String) async throws {
+    package static func ensure(in store: ImageStore, scratch: String) async throws {
         if try store.find(Self.name) != nil { return }
         let directory = "\(scratch)/sample-image"
         try Files.makeDirectories(directory, mode: 0o700)
@@ -40,8 +41,8 @@ struct SampleImage {
     /// Makes an OCI layout in a directory that is there.
     ///
     /// - Parameter command: of busybox, to run by default.
-    /// - Parameter payload: bytes of a file that is nothing to anybody.
-    static func makeLayout(
+    /// - Parameter payload: the bytes of an extra file, which only adds to the size of the image.
+    package static func makeLayout(
         in directory: String,
         name: String,
         command: [String],

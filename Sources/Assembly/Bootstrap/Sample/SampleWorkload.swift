@@ -2,16 +2,17 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
-internal import Logging
+package import Logging
 internal import NIOCore
 internal import Runtime
 internal import Transport
 internal import Wire
 
-/// A Deployment of three and a Service, and the proof that they answer: what `make up` ends with.
-struct SampleWorkload {
+/// The sample that `make up` ends with: a Deployment of three replicas, a Service, and a check that they answer.
+package struct SampleWorkload {
     private static let name = "hello"
-    static let replicas = 3
+    /// The number of pods of the sample's Deployment.
+    package static let replicas = 3
     private static let nodePort = 30080
     private static let startTime = Duration.seconds(90)
     private static let pollInterval = Duration.milliseconds(50)
@@ -20,11 +21,18 @@ struct SampleWorkload {
     let options: ClusterOptions
     let console: Console
     let logger: Logger
+
+    /// Prepares the sample for a running cluster. Nothing is created before `run`.
+    package init(options: ClusterOptions, console: Console, logger: Logger) {
+        self.options = options
+        self.console = console
+        self.logger = logger
+    }
     /// By what its containers are held to be alive and ready; nil: by running.
     var probe: CoreV1.Probe?
 
     /// Makes what is missing, waits for all replicas, and asks the Service until each has answered.
-    func run() async throws {
+    package func run() async throws {
         let layout = ClusterLayout(self.options)
         let connection = try Kubeconfig(path: self.options.kubeconfigPath).connection()
         let client = try KubernetesClient(
@@ -79,7 +87,7 @@ struct SampleWorkload {
 
     /// The name of the replica that answers; nil when none does. Each request has a connection of its own, and so a
     /// chance of its own to reach any replica.
-    static func ask(host: String, port: Int, logger: Logger) async -> String? {
+    package static func ask(host: String, port: Int, logger: Logger) async -> String? {
         var options = HTTPClientOptions()
         options.version = .http1
         let endpoint = HTTPEndpoint.tcp(host: host, port: port)

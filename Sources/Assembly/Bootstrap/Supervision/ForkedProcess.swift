@@ -18,7 +18,7 @@ enum ForkedProcess {
         guard getppid() == parent else { CurrentProcess.exit(EXIT_FAILURE) }
         var none = sigset_t()
         sigprocmask(SIG_SETMASK, &none, nil)
-        do { try body() } catch { MartletCommand.exit(withError: error) }
+        do { try body() } catch { ProcessExit.exit(withError: error) }
         CurrentProcess.exit(EXIT_SUCCESS)
     }
 
@@ -38,9 +38,12 @@ package enum AsyncMain {
     package static func run(_ body: @escaping @Sendable () async throws -> Void) -> Never {
         // The bridge from synchronous code: this is the process's root task.
         Task {
-            do { try await body() } catch { MartletCommand.exit(withError: error) }
-            MartletCommand.exit()
+            do { try await body() } catch { ProcessExit.exit(withError: error) }
+            ProcessExit.exit()
         }
         dispatchMain()
     }
 }
+
+/// Gives access to the argument parser's way to exit: an `ExitCode` is the status, and any other error is printed.
+private struct ProcessExit: ParsableArguments {}

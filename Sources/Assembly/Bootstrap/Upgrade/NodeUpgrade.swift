@@ -3,14 +3,14 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import Logging
+package import Logging
 internal import Proxy
 internal import Runtime
 internal import Wire
 
 /// The replacement of a node's running process by another program. Containers and rules stay as they are, and the API
 /// server's socket listens throughout, so that new connections wait instead of being refused.
-struct NodeUpgrade {
+package struct NodeUpgrade {
     /// The flags that are meant for one start only, and whether each has a value.
     private static let transientFlags = [
         "--ready-descriptor": true, "--listener-descriptor": true, "--lock-descriptor": true,
@@ -19,15 +19,15 @@ struct NodeUpgrade {
 
     let options: ClusterOptions
     /// The path of the program to go to.
-    let program: String
+    package let program: String
     let logger: Logger
     private let process: Int32
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
     private var running: String { "/proc/\(self.process)/exe" }
 
-    /// - Parameter program: nil for this one.
-    init(_ options: ClusterOptions, to program: String?, logger: Logger) throws {
+    /// Prepares the upgrade of a running node to a program, or to this one for nil. Throws if no node is running.
+    package init(_ options: ClusterOptions, to program: String?, logger: Logger) throws {
         guard let process = ProcessLock.holder(path: ClusterLayout(options).pidFile) else {
             throw BootstrapError(.notReady, "the node is not running: start it with `martlet up` of the new program")
         }
@@ -39,7 +39,7 @@ struct NodeUpgrade {
     }
 
     /// The versions of both programs and of all nodes, as rows of a table, and the reasons against the upgrade.
-    func plan() async throws -> (rows: [[String]], objections: [String]) {
+    package func plan() async throws -> (rows: [[String]], objections: [String]) {
         let (old, new) = (try await Self.version(of: self.running), try await Self.version(of: self.program))
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
         if self.options.isWorker {
@@ -72,7 +72,7 @@ struct NodeUpgrade {
     }
 
     /// True if both programs report the same version.
-    func keepsVersion() async throws -> Bool {
+    package func keepsVersion() async throws -> Bool {
         try await Self.version(of: self.running).text == Self.version(of: self.program).text
     }
 
@@ -85,7 +85,7 @@ struct NodeUpgrade {
     }
 
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
-    func apply(timeout: Duration, console: Console) async throws {
+    package func apply(timeout: Duration, console: Console) async throws {
         guard Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") != true else {
             throw BootstrapError(.badOption, "systemd runs this node: install the new package, which restarts it")
         }
@@ -101,7 +101,7 @@ struct NodeUpgrade {
             }
             // An older program would find its port taken.
             if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
-                next.listener = try ProcessMeter.node(supervisor: self.process).processes.compactMap {
+                next.listener = try ([self.process] + ProcessTree.forks(of: self.process)).compactMap {
                     try ProcessHandle.listener(ofPID: $0, port: self.options.securePort)
                 }.first
             }

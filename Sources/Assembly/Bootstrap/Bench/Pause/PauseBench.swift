@@ -110,7 +110,7 @@ struct PauseBench {
         defer { for pid in stopped { kill(pid, SIGCONT) } }
         // Those that were being made while others were stopped are found by looking again.
         while true {
-            let running = ProcessMeter.families(of: [cluster.pid] + cluster.shims()).subtracting(stopped)
+            let running = ProcessTree.families(of: [cluster.pid] + cluster.shims()).subtracting(stopped)
             if running.isEmpty { break }
             for pid in running.sorted() { kill(pid, SIGSTOP) }
             stopped.formUnion(running)

@@ -63,7 +63,7 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
         }
     }
 
-    /// The flags as one value, checked.
+    /// Returns the options that the flags describe. Throws `BootstrapError` for a value that is not allowed.
     func options() throws -> CloudControllerManager.Options {
         let duration = NodeLifecycleFlags.duration
         var options = CloudControllerManager.Options(

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Kubelet
-internal import KubernetesAPI
 internal import Logging
 
 /// `martlet kubelet`.
@@ -14,30 +13,7 @@ struct KubeletCommand: AsyncParsableCommand {
     var kubeconfig: String?
     @Option(help: "KubeletConfiguration file; flags override its fields.")
     var config: String?
-    @Option(help: "CRI socket of the container runtime.") var containerRuntimeEndpoint =
-        "unix:///run/martlet/runtime.sock"
-    @Option(help: "Node name; by default the hostname.") var hostnameOverride: String?
-    @Option(help: "The node's IP addresses: one per IP family, separated by a comma.") var nodeIp: String?
-    @Option(help: "The kubelet's root directory, which holds pod volumes.") var rootDir = "/var/lib/martlet/kubelet"
-    @Option(help: "Path of the static pod manifests.") var podManifestPath: String?
-    @Option(help: "Cluster DNS server address for pods.") var clusterDns = "10.96.0.10"
-    @Option(help: "The cluster's DNS domain.") var clusterDomain = "cluster.local"
-    @Option(help: "The node's own resolv.conf file.") var resolvConf = "/etc/resolv.conf"
-    @Option(help: "Directory for container logs.") var podLogsDir = "/var/log/pods"
-    @Option(help: "Size above which a container log is rotated.") var containerLogMaxSize = "10Mi"
-    @Option(help: "Number of log files to keep per container.") var containerLogMaxFiles = 5
-    @Option(help: "The kubelet's port.") var port = 10250
-    @Option(help: "Listen address for --port; by default all of the node's IP families.") var address: String?
-    @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
-    var seccompDefault = false
-    @OptionGroup(title: "Node") var node: KubeletNodeFlags
-    @OptionGroup(title: "Control groups") var cgroups: KubeletCgroupFlags
-    @OptionGroup(title: "Certificates") var certificates: KubeletCertificateFlags
-    @OptionGroup(title: "Access") var access: KubeletAccessFlags
-    @OptionGroup(title: "Eviction") var eviction: EvictionFlags
-    @OptionGroup(title: "Resources") var resources: KubeletResourceFlags
-    @OptionGroup(title: "Shutdown") var shutdown: ShutdownFlags
-    @OptionGroup var features: FeatureGateFlags
+    @OptionGroup var flags: KubeletFlags
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
@@ -58,57 +34,21 @@ struct KubeletCommand: AsyncParsableCommand {
 
     private func serve(_ logger: Logger) async throws {
         let files = CertificateFiles(logger)
-        var settings = try self.settings()
-        settings.serverCertificate = try self.certificates.servingCertificate(files)
+        var settings = try self.flags.settings()
+        settings.serverCertificate = try self.flags.certificates.servingCertificate(files)
         let ready = settings
         guard let kubeconfig = self.kubeconfig else {
-            guard self.certificates.bootstrapKubeconfig == nil else {
+            guard self.flags.certificates.bootstrapKubeconfig == nil else {
                 throw ValidationError("--bootstrap-kubeconfig needs --kubeconfig, where the credentials are written")
             }
             return try await ComponentRun.supervised("kubelet", logger: logger, following: files) {
                 try await Kubelet(configuration: ready, client: nil, logger: logger).run()
             }
         }
-        let credentials = self.certificates.credentials(kubeconfig: kubeconfig, ready)
+        let credentials = self.flags.certificates.credentials(kubeconfig: kubeconfig, ready)
         try await ComponentRun.supervised("kubelet", logger: logger, following: files) {
             let own = try await KubeletCredentials(credentials, nodeName: ready.nodeName, logger: logger)
             try await Kubelet(configuration: ready, credentials: own, logger: logger).run()
         }
-    }
-
-    /// The kubelet configuration built from the flags.
-    func settings() throws -> Kubelet.Configuration {
-        let socket = self.containerRuntimeEndpoint
-        var configuration = Kubelet.Configuration(
-            nodeName: self.hostnameOverride ?? NodeAddress.hostName(),
-            nodeIPs: self.nodeIp?.split(separator: ",").map(String.init) ?? [NodeAddress.detect()],
-            runtimeSocketPath: socket.hasPrefix("unix://") ? String(socket.dropFirst(7)) : socket
-        )
-        configuration.areNodeIPsDetected = self.nodeIp == nil
-        configuration.rootDirectory = self.rootDir
-        configuration.podManifestPath = self.podManifestPath
-        configuration.clusterDNS = self.clusterDns.split(separator: ",").map(String.init)
-        configuration.clusterDomain = self.clusterDomain
-        configuration.resolvConfPath = self.resolvConf
-        configuration.podLogsDirectory = self.podLogsDir
-        guard let size = try? Quantity(self.containerLogMaxSize), size > .zero, self.containerLogMaxFiles > 1 else {
-            throw ValidationError(
-                "--container-log-max-size must be a quantity like 10Mi, and --container-log-max-files at least 2"
-            )
-        }
-        configuration.logMaxBytes = size.value
-        configuration.logMaxFiles = self.containerLogMaxFiles
-        configuration.filtersAllCalls = self.seccompDefault
-        configuration.port = self.port
-        configuration.address = self.address ?? (configuration.nodeIPs.joined().contains(":") ? "::" : "0.0.0.0")
-        try self.node.apply(to: &configuration)
-        try self.cgroups.apply(to: &configuration)
-        try self.access.apply(to: &configuration.access)
-        try self.eviction.apply(to: &configuration)
-        try self.resources.apply(to: &configuration)
-        try self.shutdown.apply(to: &configuration)
-        try self.certificates.apply(to: &configuration)
-        configuration.features = try self.features.gates()
-        return configuration
     }
 }

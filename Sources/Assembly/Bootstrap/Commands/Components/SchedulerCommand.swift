@@ -40,23 +40,3 @@ struct SchedulerCommand: AsyncParsableCommand {
         }
     }
 }
-
-extension SchedulerSettings {
-    init(_ options: ClusterOptions) throws {
-        try self.init(path: options.schedulerConfigPath, flag: "--scheduler-config")
-    }
-
-    /// The configuration in the file that a flag names; the defaults if that is empty.
-    init(path: String, flag: String) throws {
-        guard !path.isEmpty else {
-            self.init()
-            return
-        }
-        let text = try RequiredFile.read(path, flag: flag)
-        do {
-            try self.init(yaml: Array(text.utf8)) { try RequiredFile.read($0, flag: flag) }
-        } catch {
-            throw BootstrapError(.badOption, "\(flag) \(path): \(error)")
-        }
-    }
-}

@@ -1,20 +1,24 @@
 internal import ArgumentParser
-internal import Identity
-internal import KubernetesClient
-internal import Logging
+package import Identity
+package import KubernetesClient
+package import Logging
 internal import Transport
 
 /// The flags for a component's connection to the API server.
-struct ClientFlags: ParsableArguments {
+package struct ClientFlags: ParsableArguments {
     @Option(help: "Kubeconfig with the API server's address and this component's credentials.")
     var kubeconfig: String
 
-    func client(_ component: String, files: CertificateFiles, logger: Logger) throws -> KubernetesClient {
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
+    /// Makes a client with the component's name in its user agent. Throws if the kubeconfig is unusable.
+    package func client(_ component: String, files: CertificateFiles, logger: Logger) throws -> KubernetesClient {
         try KubernetesClient(self.configuration(component, files), logger: logger)
     }
 
     /// The client configuration: the API server's address, and a certificate that is reloaded when it changes.
-    func configuration(_ component: String, _ files: CertificateFiles) throws -> ClientConfiguration {
+    package func configuration(_ component: String, _ files: CertificateFiles) throws -> ClientConfiguration {
         let connection = try Self.connection(self.kubeconfig)
         var configuration = try ClientConfiguration(connection, userAgent: "martlet-\(component)")
         if let pair = connection.clientKeyPair {
@@ -25,7 +29,8 @@ struct ClientFlags: ParsableArguments {
         return configuration
     }
 
-    static func connection(_ path: String) throws -> Kubeconfig.Connection {
+    /// Reads the current context of a kubeconfig file. Relative paths in it start at the file's directory.
+    package static func connection(_ path: String) throws -> Kubeconfig.Connection {
         let directory = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
         return try Kubeconfig(path: path)
             .connection(directory: directory.isEmpty ? "." : directory.joined(separator: "/"))

@@ -2,15 +2,18 @@ internal import APIServer
 internal import ArgumentParser
 
 /// The kube-apiserver flags that select and configure admission plugins.
-struct AdmissionFlags: ParsableArguments {
+package struct AdmissionFlags: ParsableArguments {
     @Option(help: "Admission plugins to run beside the default ones, separated by commas.")
     var enableAdmissionPlugins: [String] = []
     @Option(help: "Admission plugins not to run, separated by commas.") var disableAdmissionPlugins: [String] = []
     @Option(help: "The configuration of PodSecurity and EventRateLimit, a file of kind AdmissionConfiguration.")
     var admissionControlConfigFile: String?
 
-    /// - Parameter defaults: what holds where no flag says otherwise.
-    func options(defaults: AdmissionOptions = AdmissionOptions()) throws -> AdmissionOptions {
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
+    /// Returns the admission settings, with `defaults` where no flag is given. Throws for a wrong value or file.
+    package func options(defaults: AdmissionOptions = AdmissionOptions()) throws -> AdmissionOptions {
         let enabled = Self.names(self.enableAdmissionPlugins)
         let disabled = Self.names(self.disableAdmissionPlugins)
         let both = enabled.intersection(disabled).sorted()

@@ -1,8 +1,8 @@
-internal import APIServer
+package import APIServer
 internal import ArgumentParser
 
 /// The kube-apiserver flags for authentication and authorization.
-struct AccessFlags: ParsableArguments {
+package struct AccessFlags: ParsableArguments {
     @Option(help: "Authorizers, consulted in the order given: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny.")
     var authorizationMode: String?
     @Option(help: "AuthorizationConfiguration file: the chain of authorizers.")
@@ -30,7 +30,11 @@ struct AccessFlags: ParsableArguments {
     @Option(help: "Accepted signing algorithms of OIDC tokens, separated by commas.") var oidcSigningAlgs = "RS256"
     @Option(help: "Claim required in OIDC tokens, as key=value.") var oidcRequiredClaim: [String] = []
 
-    func apply(to configuration: inout APIServer.Configuration) throws {
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
+    /// Sets up authentication and authorization. Throws for a wrong value or a file that cannot be used.
+    package func apply(to configuration: inout APIServer.Configuration) throws {
         try self.applyAuthorization(to: &configuration)
         configuration.tokenWebhook = try self.authenticationTokenWebhookConfigFile.map {
             try RequiredFile.read($0, flag: "--authentication-token-webhook-config-file")

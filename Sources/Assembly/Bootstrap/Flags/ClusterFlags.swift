@@ -3,15 +3,16 @@ internal import Core
 internal import KubernetesAPI
 
 /// The flags that say which cluster is meant: the same for all commands that work on one.
-struct ClusterFlags: ParsableArguments {
+package struct ClusterFlags: ParsableArguments {
     /// The flags' second names, most of them kubeadm's.
     static let aliases: [String: String] = [
         "--etcd-port": "--store-port", "--apiserver-advertise-address": "--node-ip", "--pod-network-cidr": "--pod-cidr",
         "--apiserver-bind-port": "--secure-port", "--service-dns-domain": "--cluster-domain",
     ]
 
+    /// The path of the node's data directory.
     @Option(help: "Directory for persistent data, which must survive a reboot.")
-    var dataDir = SettingsFile.dataDirectory
+    package var dataDir = SettingsFile.dataDirectory
 
     @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
     var stateDir = SettingsFile.stateDirectory
@@ -98,9 +99,12 @@ struct ClusterFlags: ParsableArguments {
     @OptionGroup var cloud: CloudProviderFlag
     @OptionGroup var features: FeatureGateFlags
 
-    /// The flags as one value, checked.
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
+    /// Returns the options that the flags describe. Throws `BootstrapError` for a value that is not allowed.
     /// - Parameter families: those of a cluster whose own flags name none; by default the machine's.
-    func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
+    package func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
         var options = try self.addressOptions(preferring: families)
         let paths = [self.dataDir, self.stateDir, self.kubeconfig, self.registryConfigPath]
         for path in paths where !path.hasPrefix("/") || path == "/" {

@@ -1,12 +1,12 @@
 internal import Core
 internal import Identity
 internal import KubernetesClient
-internal import Logging
+package import Logging
 internal import Synchronization
-internal import Transport
+package import Transport
 
 /// The certificates that a component was given as files, read anew as these change. State: `Mutex`.
-final class CertificateFiles: Sendable {
+package final class CertificateFiles: Sendable {
     private struct Followed {
         let certificate: RenewableCertificate
         let read: @Sendable () throws -> KeyPair
@@ -19,12 +19,13 @@ final class CertificateFiles: Sendable {
     private let logger: Logger
     private let followed = Mutex<[Followed]>([])
 
-    init(_ logger: Logger) {
+    /// Starts without any files. Failures to reload one are reported to the logger.
+    package init(_ logger: Logger) {
         self.logger = logger
     }
 
-    /// The certificate and the key that two flags name.
-    func certificate(
+    /// Loads the certificate and the key that two flags name, and follows their changes. Errors name the flag.
+    package func certificate(
         _ certificate: (path: String?, flag: String),
         key: (path: String?, flag: String)
     ) throws -> RenewableCertificate {

@@ -1,9 +1,9 @@
 internal import ArgumentParser
-internal import Controllers
+package import Controllers
 internal import Core
 
 /// The flags of kube-controller-manager for nodes that fall silent, and for pods that have ended.
-struct NodeLifecycleFlags: ParsableArguments {
+package struct NodeLifecycleFlags: ParsableArguments {
     @Option(help: "Interval at which the node controller checks nodes.") var nodeMonitorPeriod = "5s"
     @Option(help: "Time without a heartbeat before a node is marked unhealthy.") var nodeMonitorGracePeriod = "50s"
     @Option(help: "Time without a heartbeat before a new node is marked unhealthy.")
@@ -17,7 +17,11 @@ struct NodeLifecycleFlags: ParsableArguments {
     @Option(help: "Number of terminated pods to keep before the oldest are deleted; 0 for no limit.")
     var terminatedPodGcThreshold = 12_500
 
-    func apply(to configuration: inout ControllerManager.Configuration) throws {
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
+    /// Sets the node lifecycle controller's options. Throws `BootstrapError` for a value that is not allowed.
+    package func apply(to configuration: inout ControllerManager.Configuration) throws {
         configuration.nodeLifecycle = try self.options()
         configuration.terminatedPodThreshold = self.terminatedPodGcThreshold
     }
@@ -47,7 +51,8 @@ struct NodeLifecycleFlags: ParsableArguments {
         return options
     }
 
-    static func duration(_ text: String, flag: String) throws -> Duration {
+    /// Parses the value of a flag as a duration such as `40s`. The error names the flag.
+    package static func duration(_ text: String, flag: String) throws -> Duration {
         guard let nanoseconds = DurationText.decode(text), nanoseconds > 0 else {
             throw BootstrapError(.badOption, "\(flag): \"\(text)\" must be a duration above zero, like 1m30s")
         }

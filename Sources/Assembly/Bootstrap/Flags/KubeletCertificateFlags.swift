@@ -1,11 +1,12 @@
-internal import ArgumentParser
-internal import Kubelet
-internal import Transport
+package import ArgumentParser
+package import Kubelet
+package import Transport
 
 /// The kubelet flags for its client and serving certificates.
-struct KubeletCertificateFlags: ParsableArguments {
+package struct KubeletCertificateFlags: ParsableArguments {
+    /// The path of the kubeconfig for TLS bootstrapping, if one was given.
     @Option(help: "Kubeconfig with a bootstrap token, used to get a new node's kubeconfig and certificate.")
-    var bootstrapKubeconfig: String?
+    package var bootstrapKubeconfig: String?
     @Option(defaultAsFlag: true, help: "Rotate the client certificate before it expires.")
     var rotateCertificates: Bool?
     @Option(
@@ -18,6 +19,9 @@ struct KubeletCertificateFlags: ParsableArguments {
     @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
     @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
 
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
     func apply(to configuration: inout Kubelet.Configuration) throws {
         configuration.certificateDirectory = self.certDir ?? "\(configuration.rootDirectory)/pki"
         configuration.requestsServerCertificate = self.rotateServerCertificates ?? false
@@ -27,7 +31,7 @@ struct KubeletCertificateFlags: ParsableArguments {
     }
 
     /// The serving certificate; nil where the kubelet gets one by itself.
-    func servingCertificate(_ files: CertificateFiles) throws -> RenewableCertificate? {
+    package func servingCertificate(_ files: CertificateFiles) throws -> RenewableCertificate? {
         guard self.tlsCertFile != nil || self.tlsPrivateKeyFile != nil else { return nil }
         return try files.certificate(
             (self.tlsCertFile, "--tls-cert-file"),
@@ -35,7 +39,8 @@ struct KubeletCertificateFlags: ParsableArguments {
         )
     }
 
-    func credentials(kubeconfig: String, _ configuration: Kubelet.Configuration) -> KubeletCredentials.Options {
+    /// Returns the options with which the kubelet obtains and rotates its client certificate.
+    package func credentials(kubeconfig: String, _ configuration: Kubelet.Configuration) -> KubeletCredentials.Options {
         var options = KubeletCredentials.Options(
             kubeconfigPath: kubeconfig,
             certificateDirectory: configuration.certificateDirectory ?? ""

@@ -3,18 +3,19 @@ internal import Linux
 
 /// A file of kind `KubeletConfiguration`, as the flags of the kubelet that say the same: so each setting has one
 /// meaning, and what the command line says after it wins.
-struct KubeletConfigurationFile {
+package struct KubeletConfigurationFile {
     private static let version = "kubelet.config.k8s.io/v1beta1"
     private static let kind = "KubeletConfiguration"
 
-    /// Each as `--flag=value`.
-    private(set) var arguments: [String] = []
-    /// The fields that say something, but not to this kubelet.
-    private(set) var fieldsWithoutEffect: [String] = []
+    /// The flags that the file's fields stand for, each as `--flag=value`.
+    package private(set) var arguments: [String] = []
+    /// The fields that are set in the file but that this kubelet does not support.
+    package private(set) var fieldsWithoutEffect: [String] = []
     /// The base directory for relative paths.
     private let directory: String
 
-    init(path: String) throws {
+    /// Reads the file at a path. Throws if it cannot be read or is not a valid KubeletConfiguration.
+    package init(path: String) throws {
         let value: JSONValue
         do {
             value = try YAMLReader.value(try Files.read(path))

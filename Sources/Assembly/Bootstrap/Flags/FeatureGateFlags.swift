@@ -1,8 +1,8 @@
 internal import ArgumentParser
-internal import KubernetesAPI
+package import KubernetesAPI
 
 /// The `--feature-gates` flag, shared by all components: enables features that are off in Kubernetes 1.32.
-struct FeatureGateFlags: ParsableArguments {
+package struct FeatureGateFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Features to switch on, as in ImageVolume=true,AllBeta=true.",
@@ -11,8 +11,11 @@ struct FeatureGateFlags: ParsableArguments {
     )
     var featureGates: [String] = []
 
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
+
     /// The feature gates from all occurrences of the flag.
-    func gates() throws(BootstrapError) -> FeatureGates {
+    package func gates() throws(BootstrapError) -> FeatureGates {
         do throws(FeatureGates.ParsingError) {
             return try FeatureGates(parsing: self.featureGates.joined(separator: ","))
         } catch {

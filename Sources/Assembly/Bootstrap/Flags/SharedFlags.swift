@@ -1,30 +1,53 @@
 internal import APIServer
-internal import ArgumentParser
+package import ArgumentParser
 internal import Glibc
+package import Runtime
 
 /// The flag that finds a node which has been started on this machine; all else is known from its last start.
-struct InstalledNode: ParsableArguments {
-    @Option(help: "The node's data directory.") var dataDir = SettingsFile.dataDirectory
+package struct InstalledNode: ParsableArguments {
+    /// The path of the node's data directory.
+    @Option(help: "The node's data directory.") package var dataDir = SettingsFile.dataDirectory
 
-    func options() throws -> ClusterOptions { try Self.options(in: self.dataDir) }
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
 
-    /// The options of the last start.
-    static func options(in directory: String) throws -> ClusterOptions {
+    /// Returns the options of the last start. Throws `BootstrapError` if the directory holds no cluster.
+    package func options() throws -> ClusterOptions { try Self.options(in: self.dataDir) }
+
+    /// Returns the options of the last start in a data directory. Throws if it holds no cluster.
+    package static func options(in directory: String) throws -> ClusterOptions {
         try HostRequirements.check()
         guard let flags = DirectoryMarker.read(in: directory)?.flags, !flags.isEmpty else {
             throw BootstrapError(.badOption, "there is no cluster in \(directory): name its directory with --data-dir")
         }
         return try ClusterOptions(flags: flags)
     }
+
+    /// Opens the image store in a data directory, or that of each local node.
+    /// - Throws: `BootstrapError` if an external runtime has the images.
+    package static func imageStores(in directory: String) throws -> [ImageStore] {
+        try HostRequirements.check()
+        let installed = try? Self.options(in: directory)
+        if let socket = installed?.externalRuntime?.socket {
+            throw BootstrapError(.badOption, "the runtime at \(socket) has this node's images: use its own tools")
+        }
+        let local = installed.flatMap(LocalCluster.init)
+        let directories = local?.nodes.map(\.options.dataDirectory) ?? [directory]
+        return try directories.map { try ImageStore(directory: "\($0)/images") }
+    }
 }
 
 /// The flag of commands that ask before they destroy something.
-struct ConfirmationFlag: ParsableArguments {
+package struct ConfirmationFlag: ParsableArguments {
     @Flag(
         name: [.customShort("f"), .long, .customShort("y"), .customLong("yes")],
         help: "Proceed without prompting for confirmation."
     )
-    var force = false
+    /// True if the command is to proceed without asking.
+    package var force = false
+
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
 
     /// True if there is a person to ask, who has not said to go without questions.
     var isInteractive: Bool { !self.force && isatty(STDIN_FILENO) != 0 }
@@ -38,13 +61,17 @@ struct ConfirmationFlag: ParsableArguments {
 }
 
 /// The flags of the commands that remove a node from this machine.
-struct RemovalFlags: ParsableArguments {
-    @OptionGroup var confirmation: ConfirmationFlag
+package struct RemovalFlags: ParsableArguments {
+    /// The flag that suppresses the questions.
+    @OptionGroup package var confirmation: ConfirmationFlag
     @Flag(help: "Also delete the local volumes that hold data; --force alone keeps them.") var deleteVolumes = false
+
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
 
     /// Says what goes, and asks where there is a terminal; throws unless the answer is yes.
     /// - Returns: true if the volumes that hold data are to go too.
-    func ask(about plan: ResetPlan, heading: String, console: Console) throws -> Bool {
+    package func ask(about plan: ResetPlan, heading: String, console: Console) throws -> Bool {
         let lines = plan.lines + (self.deleteVolumes ? plan.volumeLines : [])
         if !lines.isEmpty {
             console.line(heading)

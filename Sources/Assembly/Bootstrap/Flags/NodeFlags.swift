@@ -6,7 +6,7 @@ internal import Linux
 ///
 /// Commands declare them for the sake of `--help` and of the syntax check. Their values come from a
 /// `ClusterConfiguration`, which also knows the configuration file and the saved settings.
-struct NodeFlags: ParsableArguments {
+package struct NodeFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Configuration file; by default \(SettingsFile.defaultPath). See `martlet config explain`.",
@@ -24,6 +24,9 @@ struct NodeFlags: ParsableArguments {
     @OptionGroup(title: "Audit log") var audit: AuditFlags
     @OptionGroup(title: "Scheduled backups") var backup: BackupSchedule.Flags
     @OptionGroup(title: "Components") var components: ComponentFlags
+
+    /// Creates the flags for the argument parser to fill in.
+    package init() {}
 }
 
 /// The flags that choose and limit the store.

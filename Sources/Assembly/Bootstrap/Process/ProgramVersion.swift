@@ -1,5 +1,5 @@
 /// The version that the programs report.
-enum ProgramVersion {
+package enum ProgramVersion {
     /// Martlet's own version, and that of the Kubernetes API it serves.
-    static let text = "martlet 0.1.0 (Kubernetes v1.32)"
+    package static let text = "martlet 0.1.0 (Kubernetes v1.32)"
 }

@@ -1,14 +1,14 @@
 internal import Core
 internal import Linux
-internal import Logging
+package import Logging
 internal import Signals
 
 /// Runs something until it fails, or is cancelled by SIGTERM or SIGINT.
-enum ComponentRun {
+package enum ComponentRun {
     /// Runs one component, alone in its process, until a signal. One that ends in its first seconds ends the process;
     /// later it starts anew.
-    /// - Parameter certificates: what is read anew meanwhile.
-    static func supervised(
+    /// - Parameter certificates: the certificate files that are reloaded meanwhile.
+    package static func supervised(
         _ name: String,
         logger: Logger,
         following certificates: CertificateFiles? = nil,
@@ -20,9 +20,9 @@ enum ComponentRun {
         }
     }
 
-    /// Runs what ends only by an error or a signal.
-    /// - Parameter certificates: what is read anew meanwhile.
-    static func untilSignalled(
+    /// Runs `body` until it throws, or until SIGTERM or SIGINT cancels it.
+    /// - Parameter certificates: the certificate files that are reloaded meanwhile.
+    package static func untilSignalled(
         following certificates: CertificateFiles? = nil,
         _ body: @escaping @Sendable () async throws -> Void
     ) async throws {
@@ -34,8 +34,8 @@ enum ComponentRun {
         }
     }
 
-    /// Runs what ends by itself, unless a signal comes before.
-    static func untilDone(_ body: @escaping @Sendable () async throws -> Void) async throws {
+    /// Runs `body` until it returns or throws, unless SIGTERM or SIGINT cancels it first.
+    package static func untilDone(_ body: @escaping @Sendable () async throws -> Void) async throws {
         try await Self.untilEnd { group in group.addTask { try await body() } }
     }
 

@@ -1,0 +1,239 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import LocalVolumes
+package import Logging
+
+/// The start of a control plane from a backup (`martlet restore`). It decides and asks; `Restoration` writes.
+package struct NodeRestore {
+    private let path: String
+    private let keyFile: String?
+    /// True if the backup also replaces the volumes that this machine still has.
+    private let volumes: Bool
+    private let confirmation: ConfirmationFlag
+    private let logger: Logger
+
+    /// Takes the path of the archive and the choices of the command line. Nothing is read before `run`.
+    package init(path: String, keyFile: String?, volumes: Bool, confirmation: ConfirmationFlag, logger: Logger) {
+        self.path = path
+        self.keyFile = keyFile
+        self.volumes = volumes
+        self.confirmation = confirmation
+        self.logger = logger
+    }
+
+    /// Replaces the node on this machine, if there is one, and starts the restored control plane in the background.
+    /// - Throws: `BootstrapError` if the archive is unusable, contradicts the settings, or the store has a quorum.
+    package func run(_ configuration: ClusterConfiguration) async throws {
+        var configuration = configuration
+        let own = try Self.ownOptions(&configuration)
+        let (console, logger) = (Console(), self.logger)
+        let installed = try await self.installedNode(own)
+        let snapshot = "\(ClusterLayout(own).store).db"
+        defer { try? Files.remove(snapshot) }
+        let archive = try await console.step("archive") {
+            try BackupArchive(path: self.path, key: self.keyFile.map(BackupKey.init), unpackingSnapshotTo: snapshot)
+        }
+        let plan = try self.plan(archive, own: own, isNamed: configuration.isAsked("--node-name"), installed: installed)
+        var flags = try Self.flags(configuration, own: own, backup: archive.flags)
+        flags["--node-name"] = plan.nodeName
+        let options = try ClusterOptions(flags: flags)
+        if options.isMultiNode { try options.checkIsOnNetwork() }
+        try Self.checkAskedFlags(configuration, own: own, against: options)
+        configuration.adopt(flags, insteadOf: own.flags)
+        try configuration.assume(options.role)
+        if archive.flags["--etcd-servers"] != nil {
+            console.line("The backup is of an external etcd. The restored cluster has the built-in store instead.")
+        }
+        if plan.nodeName != own.nodeName, plan.nodeName != installed?.nodeName {
+            let reason = archive.volumes.isEmpty ? "; --node-name chooses another" : ", to which its volumes are bound"
+            console.line("This machine takes the backup's node name \(plan.nodeName)\(reason).")
+        }
+        if let installed {
+            for line in Self.differences(of: archive, options, from: installed) { console.line(line) }
+            try await self.confirmReplacing(installed, console: console, logger: logger)
+        }
+        try await Restoration(
+            archive: archive,
+            snapshot: snapshot,
+            plan: plan,
+            configuration: configuration,
+            installed: installed,
+            console: console,
+            logger: logger
+        ).run(as: options)
+        try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(options.upArguments)
+        try await Self.report(plan, options, console: console, logger: logger)
+    }
+
+    /// The machine's options before it knows the backup's.
+    private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
+        configuration.forgetLostAddress()
+        // The role that allows all settings; the backup has the real one. A cluster of --nodes is refused later.
+        configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
+        let own = try configuration.options()
+        guard let external = own.externalStore else { return own }
+        throw BootstrapError(
+            .badOption,
+            "Martlet cannot restore \(external.name). The file store.db in the backup is a snapshot for "
+                + "`etcdutl snapshot restore`. Without --etcd-servers, in another --data-dir, the backup goes into "
+                + "the built-in store"
+        )
+    }
+
+    /// The options of the node on this machine. Without one, the machine is checked and its directories are claimed.
+    private func installedNode(_ own: ClusterOptions) async throws -> ClusterOptions? {
+        let layout = ClusterLayout(own)
+        let installed = try? InstalledNode.options(in: own.dataDirectory)
+        guard installed?.localNodes == nil else {
+            let remedy = "restore one of its control planes with `martlet node exec`, or choose another --data-dir"
+            throw BootstrapError(.badOption, "\(own.dataDirectory) holds a cluster of --nodes: \(remedy)")
+        }
+        // A marker that is lost or cannot be read any more must not keep the node from being stopped.
+        if Files.exists(layout.pki) || layout.hasStore { return installed ?? own }
+        if let installed, ProcessLock.holder(path: ClusterLayout(installed).pidFile) != nil { return installed }
+        try await Preflight(options: own, replacesCluster: true).checkAndClaim()
+        return nil
+    }
+
+    private func plan(_ archive: BackupArchive, own: ClusterOptions, isNamed: Bool, installed: ClusterOptions?) throws
+        -> RestorePlan
+    {
+        let layout = ClusterLayout(own)
+        let isMember = installed?.isWorker == true || archive.keys.isOfCluster(in: layout.pki)
+        return try RestorePlan(
+            formerName: archive.flags["--node-name"] ?? own.nodeName,
+            givenName: isNamed ? own.nodeName : nil,
+            ownName: isMember ? installed?.nodeName : nil,
+            saved: archive.volumes,
+            present: VolumeDirectory(root: layout.volumes).items(),
+            replacesVolumes: self.volumes
+        )
+    }
+
+    /// Throws if the backup overrides what the command line or the configuration file asks for.
+    private static func checkAskedFlags(
+        _ configuration: ClusterConfiguration,
+        own: ClusterOptions,
+        against restored: ClusterOptions
+    ) throws {
+        let asked = own.flags
+        for (name, value) in restored.sharedFlags.sorted(by: { $0.key < $1.key }) where configuration.isAsked(name) {
+            guard let wanted = asked[name], wanted != value else { continue }
+            let text = "the backup has \(name) \(value), not \(wanted): leave the flag out. Nothing was changed"
+            throw configuration.explaining(BootstrapError(.badOption, text))
+        }
+    }
+
+    /// Says how the backup's cluster differs from that of the control plane on this machine.
+    private static func differences(
+        of archive: BackupArchive,
+        _ restored: ClusterOptions,
+        from installed: ClusterOptions
+    ) -> [String] {
+        let pki = ClusterLayout(installed).pki
+        guard let keys = try? SharedKeys(directory: pki) else { return [] }
+        guard archive.keys.isOfCluster(in: pki) else {
+            return ["Warning: the backup is of another cluster than this one."]
+        }
+        let (before, after) = (installed.sharedFlags, restored.sharedFlags)
+        var lines = Set(before.keys).union(after.keys).sorted().filter { before[$0] != after[$0] }.map {
+            "The flag \($0) changes from \(before[$0] ?? "its default") to \(after[$0] ?? "its default")."
+        }
+        if keys.files["ca.key"] != archive.keys.files["ca.key"] {
+            lines.append(
+                "Warning: the backup has an older CA than the cluster. All kubeconfigs must be made anew, and every "
+                    + "other node must be stopped and joined again with --trust-new-ca."
+            )
+        }
+        return lines
+    }
+
+    /// Throws while other control planes go on with the cluster, which would then exist twice.
+    private func confirmReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
+        if let membership = try? StoreMembership(installed, logger: logger), !membership.others.isEmpty {
+            let names = membership.others.map(\.name).sorted().joined(separator: ", ")
+            guard await membership.healthyCount(of: membership.others.map(\.url)) == 0 else {
+                throw BootstrapError(
+                    .badOption,
+                    "the store has a quorum, so nothing was changed. To take the whole cluster back to the backup, "
+                        + "run `martlet stop` on \(names) first. To repair only this control plane, run `martlet stop` "
+                        + "here, and the line that `martlet certs upload` prints there"
+                )
+            }
+            console.line("The control planes \(names) must stay off until `martlet join` has added them anew.")
+        }
+        console.line("This stops \(installed.nodeName) with its pods, and takes all objects back to the backup.")
+        try self.confirmation.ask(console, refusal: "nothing was changed")
+    }
+
+    /// Says what the operator has to know about the restored cluster's volumes, backups and other nodes.
+    private static func report(
+        _ plan: RestorePlan,
+        _ options: ClusterOptions,
+        console: Console,
+        logger: Logger
+    ) async throws {
+        let (volumes, nodes) = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) {
+            (try await $0.list(CoreV1.PersistentVolume.self).items, try await $0.list(CoreV1.Node.self).items)
+        }
+        if !plan.kept.isEmpty {
+            console.line("The volumes on this machine kept their present data; --volumes takes the backup's instead.")
+        }
+        let present = try VolumeDirectory(root: ClusterLayout(options).volumes).items()
+        for warning in plan.warnings(about: volumes, present: present) { console.line("Warning: \(warning).") }
+        let others = nodes.map(\.metadata.name).filter { $0 != options.nodeName }
+        guard !others.isEmpty else { return }
+        console.line(
+            """
+
+            The backup has other nodes: \(others.joined(separator: ", ")). Workers that still run come back by \
+            themselves if this machine has an address of a former control plane, and the CA is the same. Otherwise run \
+            `martlet stop` on each, and the line of `martlet token create --node-name NAME --print-join-command`. For \
+            a node that is gone for good, `kubectl delete node NAME` has its pods replaced.
+            """
+        )
+    }
+
+    /// The flags to save: this machine's, and over them those that all of the backup's control planes had.
+    private static func flags(
+        _ configuration: ClusterConfiguration,
+        own: ClusterOptions,
+        backup: [String: String]
+    ) throws -> [String: String] {
+        let former = try ClusterOptions(flags: backup.filter { !$0.key.hasPrefix("--etcd-") })
+        // Without the selector, every node could read the TLS keys again.
+        var flags = own.flags.filter { flag, _ in
+            !Setting.scope(of: flag).isShared || configuration.isAsked(flag) || flag == "--ingress-node-selector"
+        }
+        let shared = former.controlPlaneFlags.merging(
+            backup.filter { ClusterOptions.clusterWideFlags.contains($0.key) }
+        ) { $1 }
+        // The file may have changed since the backup, in all but what the cluster's objects depend on.
+        for (flag, value) in shared
+        where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
+            flags[flag] = value
+        }
+        if own.backupSchedule == nil { flags.merge(backup.filter { $0.key.hasPrefix("--backup-") }) { own, _ in own } }
+        (flags["--has-store"], flags["--kubeadm-cluster"]) = ("true", nil)
+        // The node's address is of the backup's IP family, which may not be this machine's first.
+        let isKept = configuration.isAsked("--node-ip") || own.families == former.families
+        let address = isKept ? configuration.flags["--node-ip"] : nil
+        flags["--node-ip"] = address
+        let node = try ClusterOptions(flags: flags.filter { $0.key != "--control-plane-vip" })
+        flags["--node-ip"] = node.flags["--node-ip"]
+        let (endpoint, vip) = ("--control-plane-endpoint", "--control-plane-vip")
+        if configuration.isAsked(endpoint) || configuration.isAsked(vip) {
+            flags[vip] = configuration.isAsked(vip) ? own.flags[vip] : nil
+            flags[endpoint] =
+                configuration.isAsked(endpoint)
+                ? own.flags[endpoint] : flags[vip].map { "\($0.asURLHost):\(node.securePort)" }
+        } else if former.role == .single {
+            (flags["--role"], flags["--node-ip"]) = (NodeRole.single.rawValue, address)
+        } else if former.endpoint == former.ownEndpoint {
+            flags[endpoint] = node.ownEndpoint.description
+        }
+        return flags
+    }
+}

@@ -1,0 +1,62 @@
+package import Logging
+
+/// The recovery from a lost quorum, which makes this control plane the only member of the store (`martlet recover`).
+package struct QuorumRecovery {
+    private let confirmation: ConfirmationFlag
+    private let logger: Logger
+
+    /// Takes the choices of the command line. Nothing is changed before `run`.
+    package init(confirmation: ConfirmationFlag, logger: Logger) {
+        self.confirmation = confirmation
+        self.logger = logger
+    }
+
+    /// Says what will be lost, asks for confirmation, and restarts the node with a store of one member.
+    /// - Throws: `BootstrapError` if the store has a quorum, is external, or has no other members.
+    package func run(_ options: ClusterOptions) async throws {
+        if let external = options.externalStore {
+            throw BootstrapError(.badOption, "the store is \(external.name): recover it with etcd's own tools")
+        }
+        let (layout, console) = (ClusterLayout(options), Console())
+        let membership = try StoreMembership(options, logger: self.logger)
+        let others = membership.others
+        guard !others.isEmpty else {
+            throw BootstrapError(
+                .badOption,
+                "this is the only control plane, with no quorum to lose: if it is stopped, run `martlet up --detach`"
+            )
+        }
+        let hasQuorum = try await console.step("looking for a quorum") {
+            await membership.healthyCount(of: [options.storeClientURL] + others.map(\.url)) > 0
+        }
+        guard !hasQuorum else {
+            throw BootstrapError(
+                .badOption,
+                "the store has a quorum, so nothing was changed: `kubectl delete node` removes a lost control plane"
+            )
+        }
+        if let name = await membership.othersWithAnotherCA().first {
+            throw BootstrapError(
+                .badOption,
+                "\(name) runs with a certificate that this control plane does not trust, so nothing was changed. If "
+                    + "it was restored from a backup, run `martlet stop` here, and the line from `martlet certs "
+                    + "upload` there. To go on with this control plane's data instead, stop \(name) first"
+            )
+        }
+        let names = others.map(\.name).sorted()
+        console.line(
+            """
+            \(options.nodeName) becomes the store's only member. This loses:
+              the members \(names.joined(separator: ", ")), which must stay off until `martlet join` has added them anew
+              all writes that they acknowledged while \(options.nodeName) was off, cut off or behind
+            """
+        )
+        try self.confirmation.ask(console, refusal: "nothing was changed")
+        try await ProcessLock.endHolder(path: layout.pidFile)
+        try await BackgroundProcess(layout: layout, console: console).start(
+            options.upArguments + ["--force-new-cluster"]
+        )
+        try layout.otherMembers.write([])
+        console.line("To have their pods replaced now: kubectl delete node \(names.joined(separator: " "))")
+    }
+}

@@ -1,0 +1,98 @@
+internal import Controllers
+internal import Core
+package import Identity
+internal import KubernetesClient
+package import Logging
+
+/// The start of a first control plane, which other machines can then join (`martlet init`).
+package struct ClusterInitialization {
+    /// The first bootstrap token.
+    private let record: BootstrapToken.Record
+    /// The key that encrypts the uploaded certificates.
+    private let key: CertificateKey
+    private let uploadCerts: Bool
+    private let kubeadm: KubeadmFlags
+    private let logger: Logger
+
+    /// Takes the choices of the command line. Nothing is changed before `run`.
+    package init(
+        record: BootstrapToken.Record,
+        key: CertificateKey,
+        uploadCerts: Bool,
+        kubeadm: KubeadmFlags,
+        logger: Logger
+    ) {
+        self.record = record
+        self.key = key
+        self.uploadCerts = uploadCerts
+        self.kubeadm = kubeadm
+        self.logger = logger
+    }
+
+    /// Checks the machine, starts the node in the background, and prints the commands with which others join.
+    /// - Throws: `BootstrapError` if the machine is in a cluster already, fails a check, or does not become ready.
+    package func run(_ configuration: ClusterConfiguration) async throws {
+        let (record, key) = (self.record, self.key)
+        var configuration = configuration
+        let options = try Self.options(&configuration)
+        let (layout, console) = (ClusterLayout(options), Console())
+        guard try await self.kubeadm.begin(Preflight(options: options), configuration, console: console) else { return }
+        let saved = configuration.saved
+        let former = (flags: saved.flags, file: saved.appliedFile)
+        configuration.adopt(options.flags, insteadOf: options.flags)
+        try configuration.save()
+        do {
+            try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
+        } catch {
+            guard ProcessLock.holder(path: layout.pidFile) == nil else { throw error }
+            try saved.write(former.flags)
+            try saved.write(appliedFile: former.file)
+            throw error
+        }
+        configuration.flags["--has-store"] = "true"
+        try configuration.save()
+        guard !options.skippedPhases.contains(.bootstrapToken) else { return }
+        let uploads = self.uploadCerts && !options.skippedPhases.contains(.uploadCertificates)
+        let logger = self.logger
+        let command = try await KubernetesClient.with(kubeconfig: options.kubeconfigPath, logger: logger) { client in
+            while (try? await ClusterInfo(client)) == nil { try await SystemWallClock().sleep(for: .milliseconds(20)) }
+            if uploads {
+                try await UploadedCertificates.upload(SharedKeys(directory: layout.pki), sealedWith: key, client)
+            }
+            try await client.create(record.secret)
+            return try await ClusterInfo.joinCommand(for: record, client)
+        }
+        guard !options.skippedPhases.contains(.showJoinCommand) else { return }
+        if uploads {
+            console.line("\nTo add a control plane within two hours, run on it as root:\n")
+            console.line("\(command) \(UploadedCertificates.joinFlags(key))")
+        }
+        console.line("\nTo add a worker, run on it as root:\n\n\(command)")
+        if options.value(of: "anonymous-auth", for: .apiServer) == "false" {
+            console.line("\nWarning: no machine can join while anonymous access is switched off.")
+        }
+    }
+
+    /// The settings, checked against what is on the machine already.
+    private static func options(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
+        guard configuration.savedRole == .single, configuration.saved.flags["--nodes"] == nil else {
+            throw BootstrapError(
+                .badOption,
+                "this machine is in a cluster already: `martlet up --detach` starts it, `martlet token create "
+                    + "--print-join-command` on the control plane adds nodes, `martlet reset` removes it"
+            )
+        }
+        try configuration.assume(.controlPlane)
+        let options = try configuration.options()
+        guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else {
+            throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
+        }
+        try options.checkUnchanged(["--node-name", "--pod-cidr", "--service-cidr", "--cluster-domain"])
+        try options.checkIsOnNetwork()
+        for range in options.podRanges where range.prefixLength >= range.nodeMaskSize {
+            let share = range.family == .ipv4 ? 24 : 120
+            throw BootstrapError(.badOption, "--pod-network-cidr \(range) is too small: each node takes a /\(share)")
+        }
+        return options
+    }
+}
