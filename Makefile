@@ -42,7 +42,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release package install docs hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -100,6 +100,9 @@ release: deps ## Build the optimized programs.
 	@touch $(RELEASE_STAMP).new
 	for product in $(PRODUCTS); do $(SWIFT) build $(RELEASE_FLAGS) --product $$product; done
 	@mv $(RELEASE_STAMP).new $(RELEASE_STAMP)
+
+release-bench: release ## Also build the optimized martlet-bench, which measures the martlet beside it and is not packaged.
+	$(SWIFT) build $(RELEASE_FLAGS) --product martlet-bench
 
 package: release ## Make a Debian package and an archive for /usr/local in .build/package.
 	$(call install,dpkg-dev jq)
@@ -179,25 +182,25 @@ fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of 
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \
 	        -timeout=10 -rss_limit_mb=2048 -print_final_stats=1 -artifact_prefix=$$samples/ $$kept $$samples; done
 
-bench: release ## Print what the release build costs and how fast it is.
-	.build/release/martlet bench
+bench: release-bench ## Print what the release build costs and how fast it is.
+	.build/release/martlet-bench
 
-bench-store: peers release ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
-	.build/release/martlet bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
+bench-store: peers release-bench ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
+	.build/release/martlet-bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
 
-bench-api: release ## Print this API server's costs and rates, and those of KUBECONFIG's server (its process: PID) beside them.
-	.build/release/martlet bench api --seconds $(if $(QUICK),1,5) \
+bench-api: release-bench ## Print this API server's costs and rates, and those of KUBECONFIG's server (its process: PID) beside them.
+	.build/release/martlet-bench api --seconds $(if $(QUICK),1,5) \
 	    $(if $(KUBECONFIG),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID))
 
-bench-scheduler: release ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
-	.build/release/martlet bench scheduler $(if $(NODES),--nodes $(NODES)) \
+bench-scheduler: release-bench ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
+	.build/release/martlet-bench scheduler $(if $(NODES),--nodes $(NODES)) \
 	    $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID))
 
-bench-scale: release ## Print the time and memory that the control plane needs for 50,000 pods on 5,000 hollow nodes.
-	.build/release/martlet bench scale $(if $(QUICK),--nodes 500 --deployments 50)
+bench-scale: release-bench ## Print the time and memory that the control plane needs for 50,000 pods on 5,000 hollow nodes.
+	.build/release/martlet-bench scale $(if $(QUICK),--nodes 500 --deployments 50)
 
-bench-node: peers release ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
-	$(SUDO) .build/release/martlet bench node --pods $(if $(QUICK),5,50)
+bench-node: peers release-bench ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
+	$(SUDO) .build/release/martlet-bench node --pods $(if $(QUICK),5,50)
 
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
@@ -207,12 +210,12 @@ bench-network: peers release ## Print the costs of Services (beside those of KUB
 	$(call install,python3 openssl dnsperf dnsmasq-base)
 	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 
-soak: release ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
-	$(SUDO) .build/release/martlet bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \
+soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
+	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \
 	    $(if $(APPLICATIONS),--applications $(APPLICATIONS)) $(if $(BESIDE),--beside $(BESIDE))
 
-pause: release ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
-	$(SUDO) .build/release/martlet bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
+pause: release-bench ## Stop a cluster for PAUSE minutes, starve it for STARVE: Services must answer as before, and no pod have restarted.
+	$(SUDO) .build/release/martlet-bench pause --pause-minutes $(or $(PAUSE),10) --starve-minutes $(or $(STARVE),10)
 
 # sudo drops KUBECONFIG, which says where the user wants the cluster's context.
 START = up --detach --sample $(UP_FLAGS)

@@ -52,8 +52,8 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
 /// These spend their time waiting for the API server, the kernel or other programs. Less inlining makes them smaller
 /// and quicker to build.
 let optimizedForSize: Set<String> = [
-    "Balancer", "Bootstrap", "CloudProvider", "CommandLineTool", "Identity", "Ingress", "Kubelet", "LocalVolumes",
-    "Runtime", "Shim",
+    "Balancer", "Benchmarks", "CloudProvider", "Cluster", "CommandLineTool", "Identity", "Ingress", "Kubelet",
+    "LocalVolumes", "MartletCommands", "Runtime", "Shim",
 ]
 
 /// Several times quicker than the default linker, gold.
@@ -97,7 +97,7 @@ func readme(_ target: String) -> [String] {
 let documented: Set<String> = [
     "Core", "Documents", "APIRules", "DNS",
     "Balancer", "LocalVolumes", "Ingress",
-    "APIServer", "Bootstrap", "CEL", "CloudProvider", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
+    "APIServer", "CEL", "CloudProvider", "Cluster", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
     "Proxy",
 ]
@@ -108,6 +108,7 @@ let package = Package(
         .executable(name: "martlet", targets: ["martlet"]),
         .executable(name: "mctl", targets: ["mctl"]),
         .executable(name: "containerd-shim-martlet-v1", targets: ["containerd-shim-martlet-v1"]),
+        .executable(name: "martlet-bench", targets: ["martlet-bench"]),
         .executable(name: "protoc-gen-martlet", targets: ["protoc-gen-martlet"]),
     ],
     dependencies: [
@@ -270,12 +271,29 @@ let package = Package(
         // Layer 6: assembly
         library(
             .assembly,
-            "Bootstrap",
+            "Cluster",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "CloudProvider", "Balancer", nio,
-                arguments, logging, subprocess, crypto, cryptoExtras, "CCrash",
+                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, logging,
+                subprocess, crypto, cryptoExtras, "CCrash",
+            ]
+        ),
+        library(
+            .assembly,
+            "MartletCommands",
+            [
+                "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "Store",
+                "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
+                "CloudProvider", "Cluster", arguments, logging,
+            ]
+        ),
+        library(
+            .assembly,
+            "Benchmarks",
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
+                "KubernetesClient", "Runtime", "Proxy", "Cluster", nio, arguments, logging, subprocess,
             ]
         ),
         library(
@@ -287,7 +305,8 @@ let package = Package(
             ]
         ),
         // Layer 7: programs
-        program("martlet", ["Bootstrap", "CommandLineTool"]),
+        program("martlet", ["Cluster", "MartletCommands", "CommandLineTool"]),
+        program("martlet-bench", ["Benchmarks", arguments]),
         program("mctl", ["CommandLineTool"]),
         // There is one such process a pod. At a fixed address its 3 MB of tables need no relocation, so that they stay
         // shared between all of them, as does the standard library inside.
@@ -442,7 +461,8 @@ let package = Package(
             "ClusterTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
-                "APIServer", "Kubelet", "LocalVolumes", "Bootstrap", "TestSupport", arguments, logging,
+                "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks", "TestSupport",
+                arguments, logging,
             ],
             resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
         ),

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 import Transport
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// A cluster's certificates through years, wrong clocks and lost files.
 struct ClusterIdentityTests {

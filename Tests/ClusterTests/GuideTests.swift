@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import Testing
 
-@testable import Bootstrap
+@testable import MartletCommands
 
 /// The commands and links of the user guide.
 struct GuideTests {

@@ -4,7 +4,8 @@ import KubernetesAPI
 import Linux
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
+@testable import MartletCommands
 
 /// What the kubelet's flags and its configuration file come to.
 struct KubeletFlagsTests {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 import Wire
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// Storage on demand, on clusters to which nothing was added.
 @Suite(.serialized)

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Bootstrap
+@testable import Benchmarks
 
 /// A whole cluster on a machine that sleeps, and that has no time for it.
 struct PauseTests {
@@ -10,7 +10,7 @@ struct PauseTests {
     func aClusterThatSleptComesRightByItself() throws {
         let output = try IsolatedMachine.run(
             """
-            echo "== pause"; timeout 600 $M bench pause --pause-minutes 0.03 --starve-minutes 0.03; echo "status $?"
+            echo "== pause"; timeout 600 $M-bench pause --pause-minutes 0.03 --starve-minutes 0.03; echo "status $?"
             """
         )
         let pause = output["pause"] ?? ""

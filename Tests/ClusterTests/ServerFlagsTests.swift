@@ -4,7 +4,7 @@ import Core
 import Foundation
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// What kube-apiserver's flags come to where `martlet up` has defaults of its own.
 struct ServerFlagsTests {

@@ -4,7 +4,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// Components that end, by an error or without one.
 struct SupervisorTests {

@@ -1,6 +1,7 @@
 import Testing
 
-@testable import Bootstrap
+@testable import Benchmarks
+@testable import Cluster
 
 /// When `make soak` says that a cluster has not held.
 struct VitalSignsTests {

@@ -1,5 +1,5 @@
 /// The layers of the module map, from the ground up. An import only ever points to a lower layer, or, inside
-/// layers 1 to 4, to the left; components never import each other.
+/// layers 1 to 4 and 6, to the left; components never import each other.
 enum ModuleMap {
     struct Place: Equatable {
         var layer: Int
@@ -22,8 +22,8 @@ enum ModuleMap {
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
             "Ingress", "CloudProvider", "Balancer",
         ],
-        ["Bootstrap", "CommandLineTool"],
-        ["martlet", "mctl", "containerd-shim-martlet-v1", "protoc-gen-martlet"],
+        ["Cluster", "MartletCommands", "Benchmarks", "CommandLineTool"],
+        ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "protoc-gen-martlet"],
     ]
 
     /// The targets that a target must not depend on, even indirectly, although they lie below it.
@@ -35,6 +35,9 @@ enum ModuleMap {
         "ControllerRuntime": ["APIRules"],
         "Proxy": ["APIRules"],
         "DNS": ["APIRules"],
+        "Benchmarks": ["MartletCommands"],
+        "CommandLineTool": ["Cluster"],
+        "martlet": ["Benchmarks"],
     ]
 
     static let places: [String: Place] = {
@@ -53,7 +56,7 @@ enum ModuleMap {
         if let objection = Self.objection(toForeign: module, in: target, layer: here.layer) { return objection }
         guard let there = Self.places[module] else { return nil }
         if there.layer < here.layer { return nil }
-        if there.layer == here.layer, (1...4).contains(here.layer), there.column < here.column { return nil }
+        if there.layer == here.layer, [1, 2, 3, 4, 6].contains(here.layer), there.column < here.column { return nil }
         return "\(target) (layer \(here.layer)) imports \(module) (layer \(there.layer))"
     }
 

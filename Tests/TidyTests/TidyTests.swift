@@ -74,8 +74,9 @@ struct TidyTests {
         #expect(ModuleMap.objection(to: "Kubelet", in: "Runtime") != nil)
         #expect(ModuleMap.objection(to: "Raft", in: "HTTP2") != nil)
         #expect(ModuleMap.objection(to: "Foundation", in: "Wire") != nil)
-        #expect(ModuleMap.objection(to: "Foundation", in: "Bootstrap") != nil)
-        #expect(ModuleMap.objection(to: "FoundationEssentials", in: "Bootstrap") == nil)
+        #expect(ModuleMap.objection(to: "Foundation", in: "Cluster") != nil)
+        #expect(ModuleMap.objection(to: "FoundationEssentials", in: "Cluster") == nil)
+        #expect(ModuleMap.objection(to: "MartletCommands", in: "Cluster") != nil)
         #expect(ModuleMap.objection(to: "NIOCore", in: "Shim") != nil)
         #expect(ModuleMap.objection(to: "Core", in: "Raft") == nil)
         #expect(ModuleMap.objection(to: "Wire", in: "KubernetesAPI") == nil)
@@ -106,7 +107,7 @@ struct TidyTests {
     /// Benchmarks keep their stopwatches: they measure real time by nature.
     @Test func timeAboveTheDriversGoesThroughTheClockPort() {
         let files = SourceTree.sources.filter { file in
-            (ModuleMap.places[file.target]?.layer ?? 0) > 3 && !file.path.hasPrefix("Sources/Assembly/Bootstrap/Bench/")
+            (ModuleMap.places[file.target]?.layer ?? 0) > 3 && file.target != "Benchmarks"
         }
         let found = files.flatMap { file in
             file.code.compactMap { number, text in

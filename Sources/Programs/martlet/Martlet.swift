@@ -1,7 +1,8 @@
-internal import Bootstrap
+internal import Cluster
 internal import CommandLineTool
+internal import MartletCommands
 
-/// The program `martlet`: all it does is in `Bootstrap`. Through a link named `mctl` it is the client.
+/// The program `martlet`: all it does is in `MartletCommands`. Through a link named `mctl` it is the client.
 @main
 struct Martlet {
     static func main() {

@@ -5,7 +5,8 @@ import KubernetesAPI
 import Testing
 import Wire
 
-@testable import Bootstrap
+@testable import Cluster
+@testable import MartletCommands
 
 /// The configuration file, the command line, and the rule by which they are merged.
 struct SettingTests {

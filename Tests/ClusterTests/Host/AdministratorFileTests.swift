@@ -2,7 +2,7 @@ import Foundation
 import Identity
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// A kubeconfig that the user has is neither written over nor removed.
 struct AdministratorFileTests {

@@ -3,7 +3,7 @@ import Foundation
 import Identity
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// Which directories are a cluster's, and what goes with it.
 struct OwnedDirectoryTests {

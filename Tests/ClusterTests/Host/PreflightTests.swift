@@ -4,7 +4,7 @@ import KubernetesAPI
 import Linux
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// What is said of a machine on which a cluster cannot start.
 struct PreflightTests {

@@ -1,7 +1,7 @@
 import Documents
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// The context that `martlet up` adds to the invoking user's kubeconfig.
 struct UserKubeconfigTests {

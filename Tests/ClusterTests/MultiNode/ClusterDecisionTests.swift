@@ -4,7 +4,7 @@ import KubernetesAPI
 import Testing
 import Wire
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// The decisions of `init`, `join`, `upgrade`, `backup` and `certs` that need no machine.
 struct ClusterDecisionTests {

@@ -2,7 +2,7 @@ import Core
 import TestSupport
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// `martlet init` and `martlet join` on three hosts made of network namespaces.
 struct MultiNodeTests {

@@ -3,7 +3,7 @@ import KubernetesAPI
 import Testing
 import Wire
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// The decisions of `martlet join` and of an upgrade about what a node may have.
 struct NodeRightsTests {

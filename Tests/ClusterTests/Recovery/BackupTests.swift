@@ -8,7 +8,7 @@ import Logging
 import Testing
 import Wire
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// The parts of backups and restores that need no cluster.
 final class BackupTests {

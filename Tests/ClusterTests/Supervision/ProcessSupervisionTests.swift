@@ -4,7 +4,7 @@ import KubernetesClient
 import Linux
 import Testing
 
-@testable import Bootstrap
+@testable import Cluster
 
 /// The supervisor's decisions and files, without any process.
 struct ProcessSupervisionTests {

@@ -1,0 +1,138 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Runtime
+internal import Synchronization
+internal import Transport
+internal import Wire
+
+/// A cluster for a benchmark: a `martlet up` of the measured program, or of another build, as a child process in
+/// directories of its own.
+final class BenchCluster {
+    let directory: String
+    private let program: String
+    private var process: ServerProcess?
+    private let kubeconfig: String
+
+    /// The image that `addSampleImage` brings.
+    let sampleImage = SampleImage.name
+
+    /// - Parameter program: another build of martlet; nil for the measured one.
+    init(program: String? = nil) throws {
+        self.program = program ?? MeasuredProgram.path
+        self.directory = try ServerProcess.makeDirectory(for: "bench")
+        self.kubeconfig = self.directory + "/kubeconfig"
+    }
+
+    var pid: Int32 { self.process?.pid ?? 0 }
+
+    private var flags: [String] {
+        [
+            "--data-dir", self.directory + "/data", "--state-dir", self.directory + "/state",
+            "--kubeconfig", self.kubeconfig,
+        ]
+    }
+
+    /// Starts a subcommand for this cluster. Its errors are shown; it has no terminal to ask at.
+    private func launch(_ command: String) throws -> ServerProcess {
+        let errors = try Descriptor(duplicating: 2)
+        let process = ServerProcess("the cluster", program: self.program, [command] + self.flags, errors: errors)
+        try process.start()
+        return process
+    }
+
+    /// Gives `body` a cluster to start, which is removed afterwards, even when this process is told to end: then throws
+    /// `ExitCode`.
+    static func run<Result: Sendable>(
+        program: String? = nil,
+        _ body: @escaping @Sendable (BenchCluster) async throws -> Result
+    ) async throws -> Result {
+        let result = Mutex<Result?>(nil)
+        try await ComponentRun.untilDone {
+            let cluster = try BenchCluster(program: program)
+            do {
+                let value = try await body(cluster)
+                result.withLock { $0 = value }
+            } catch {
+                try await cluster.remove()
+                throw error
+            }
+            try await cluster.remove()
+        }
+        // As shells say of a program that was interrupted.
+        guard let value = result.withLock({ $0 }) else { throw ExitCode(130) }
+        return value
+    }
+
+    /// The cluster's startup options.
+    func options() throws -> ClusterOptions { try ClusterFlags.parse(self.flags).options() }
+
+    /// Starts the cluster and returns when its API server and node are ready: how long that took.
+    func start() async throws -> Duration {
+        let clock = ContinuousClock()
+        let start = clock.now
+        self.process = try self.launch("up")
+        let deadline = start + .seconds(60)
+        while clock.now < deadline {
+            try self.process?.check()
+            if try await self.isReady() { return clock.now - start }
+            try await Task.sleep(for: .milliseconds(5))
+        }
+        throw BenchError(message: "the cluster was not ready within a minute")
+    }
+
+    private func isReady() async throws -> Bool {
+        guard Files.exists(self.kubeconfig), let client = try? self.makeClient() else {
+            return false
+        }
+        // Until the server answers, every answer is an error.
+        let nodes: ObjectList<CoreV1.Node>? = try? await client.list()
+        await client.shutdown()
+        return nodes?.items.contains { node in
+            node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        } ?? false
+    }
+
+    /// Puts the sample's image into the cluster's store.
+    func addSampleImage() async throws {
+        let store = try ImageStore(directory: self.directory + "/data/images")
+        try await SampleImage.ensure(in: store, scratch: self.directory + "/state")
+    }
+
+    func makeClient() throws -> KubernetesClient {
+        try KubernetesClient(self.configuration(), logger: Self.logger)
+    }
+
+    /// A client of the API server; by default at the address that the kubeconfig names.
+    func makeHTTPClient(at endpoint: HTTPEndpoint? = nil) throws -> HTTPClient {
+        let configuration = try self.configuration()
+        return try HTTPClient(endpoint: endpoint ?? configuration.endpoint, tls: configuration.tls, logger: Self.logger)
+    }
+
+    private func configuration() throws -> ClientConfiguration {
+        let connection = try Kubeconfig(path: self.kubeconfig).connection()
+        return try ClientConfiguration(connection, userAgent: "martlet-bench")
+    }
+
+    static let logger: Logger = {
+        var logger = Logger(label: "bench")
+        logger.logLevel = .error
+        return logger
+    }()
+
+    /// The shims of the cluster's pods.
+    func shims() -> [Int32] {
+        ProcessMeter.find(["containerd-shim-martlet-v1", self.directory])
+    }
+
+    /// Ends the cluster and removes all that it made.
+    func remove() async throws {
+        self.process?.stop()
+        try self.launch("reset").waitForEnd()
+        try Files.removeTree(self.directory)
+    }
+}

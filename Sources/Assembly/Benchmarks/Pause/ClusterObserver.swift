@@ -1,0 +1,85 @@
+internal import Cluster
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import NIOCore
+internal import Subprocess
+internal import Transport
+internal import Wire
+
+#if canImport(System)
+    internal import System
+#else
+    internal import SystemPackage
+#endif
+
+/// Looks at a benchmark's cluster as its users do: through its Services, each asked what it is there for.
+struct ClusterObserver {
+    private static let nothing = "nothing"
+
+    let cluster: BenchCluster
+    let client: KubernetesClient
+
+    func look() async throws -> ClusterView {
+        var view = ClusterView()
+        let services: ObjectList<CoreV1.Service> = try await self.client.list()
+        let node = try self.cluster.options().nodeAddress
+        let api = services.items.first { $0.metadata.name == "kubernetes" }?.spec.clusterIP ?? ""
+        for service in services.items {
+            let address = service.spec.clusterIP
+            let name = "\(service.metadata.namespace)/\(service.metadata.name)"
+            switch service.metadata.name {
+            case "kubernetes": view.answers[name] = await self.health(at: address)
+            case "kube-dns": view.answers[name] = await Self.lookUp("kubernetes.default", at: address, expecting: api)
+            default:
+                for port in service.spec.ports {
+                    view.answers[name] = await Self.replicas(at: address, Int(port.port))
+                    guard port.nodePort != 0 else { continue }
+                    view.answers["\(name) at its node port"] = await Self.replicas(at: node, Int(port.nodePort))
+                }
+            }
+        }
+        let pods: ObjectList<CoreV1.Pod> = try await self.client.list()
+        for pod in pods.items {
+            view.pods["\(pod.metadata.namespace)/\(pod.metadata.name)"] = ClusterView.Pod(
+                uid: pod.metadata.uid,
+                isReady: pod.status.conditions.contains { $0.type == "Ready" && $0.status == "True" },
+                restarts: pod.status.containerStatuses.reduce(0) { $0 + $1.restartCount },
+                isEnding: pod.metadata.deletionTimestamp != nil
+            )
+        }
+        return view
+    }
+
+    /// The API server's health response at its Service's cluster IP.
+    private func health(at address: String) async -> String {
+        guard let http = try? self.cluster.makeHTTPClient(at: .tcp(host: address, port: 443)) else {
+            return Self.nothing
+        }
+        let response = try? await http.execute(HTTPRequestHead(method: "GET", path: "/livez"), timeout: .seconds(5))
+        let text = try? await response?.body.collect(upTo: 1 << 16)
+        await http.shutdown()
+        return text.map { String(buffer: $0) } ?? Self.nothing
+    }
+
+    private static func lookUp(_ name: String, at address: String, expecting answer: String) async -> String {
+        let result = try? await Subprocess.run(
+            .path(FilePath("/bin/busybox")),
+            arguments: ["nslookup", "\(name).svc.cluster.local", address],
+            output: .string(limit: 1 << 16),
+            error: .discarded
+        )
+        let words = result?.standardOutput.split(whereSeparator: \.isWhitespace) ?? []
+        return words.contains { $0 == answer } ? answer : self.nothing
+    }
+
+    /// The names of all replicas that answer.
+    private static func replicas(at host: String, _ port: Int) async -> String {
+        var answers: Set<String> = []
+        for _ in 0..<100 where answers.count < SampleWorkload.replicas {
+            let answer = await SampleWorkload.ask(host: host, port: port, logger: BenchCluster.logger)
+            guard let answer else { break }
+            answers.insert(answer)
+        }
+        return answers.isEmpty ? self.nothing : answers.sorted().joined(separator: ", ")
+    }
+}

@@ -1,0 +1,90 @@
+internal import Cluster
+internal import Glibc
+internal import Linux
+
+/// The resource usage of a process, or of all processes of a node, read from /proc (proc(5)).
+struct ProcessMeter {
+    var pid: Int32
+    /// The processes that are counted with it.
+    var forks: [Int32] = []
+
+    var processes: [Int32] { [self.pid] + self.forks }
+
+    /// The meter of a node's supervisor and the processes that it has forked by now, which have its command line.
+    static func node(supervisor pid: Int32) -> ProcessMeter {
+        ProcessMeter(pid: pid, forks: ProcessTree.forks(of: pid))
+    }
+
+    private var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0) } }
+
+    /// The memory that the processes have resident, and the part of that which is their own and not a file's, in bytes.
+    /// Pages that they share count once. For those of files that is a lower bound, since /proc does not tell by whom
+    /// they are shared.
+    func resident() -> (totalBytes: Int, anonymousBytes: Int) {
+        let meters = self.meters
+        guard meters.count > 1 else { return (self.field("VmRSS", of: "status"), self.field("RssAnon", of: "status")) }
+        let own = self.sum("Pss_Anon", of: "smaps_rollup") + self.sum("Pss_Shmem", of: "smaps_rollup")
+        let files = meters.map { $0.field("RssFile", of: "status") } + [self.sum("Pss_File", of: "smaps_rollup")]
+        return (own + (files.max() ?? 0), own)
+    }
+
+    /// The most that the process had resident since it began or `resetPeak()`, in bytes.
+    func peakResidentBytes() -> Int {
+        self.sum("VmHWM", of: "status")
+    }
+
+    /// Makes the peak what is resident now (proc(5), clear_refs); another user's process keeps its own.
+    func resetPeak() {
+        for pid in self.processes { try? Files.write(Array("5".utf8), to: "/proc/\(pid)/clear_refs") }
+    }
+
+    /// The process's share of memory, shared pages divided among those who share them, in bytes.
+    func proportionalBytes() -> Int {
+        self.sum("Pss", of: "smaps_rollup")
+    }
+
+    /// User and system time so far.
+    func processorTime() -> Duration { self.meters.reduce(.zero) { $0 + $1.ownProcessorTime() } }
+
+    private func ownProcessorTime() -> Duration {
+        guard let text = self.read("stat"), let end = text.lastIndex(of: ")") else { return .zero }
+        let fields = text[end...].split(separator: " ")
+        // Fields 14 and 15, in clock ticks; the cut begins with field 2's closing bracket.
+        guard fields.count > 13, let user = Int64(fields[12]), let system = Int64(fields[13]) else { return .zero }
+        return .milliseconds((user + system) * 1000 / Int64(sysconf(Int32(_SC_CLK_TCK))))
+    }
+
+    /// The total busy time of all CPUs since boot.
+    static func machineTime() -> Duration {
+        guard let line = Files.line("/proc/stat")?.split(separator: "\n").first else { return .zero }
+        // "cpu", user, nice, system, idle, waiting, interrupts, soft interrupts, in clock ticks.
+        let ticks = line.split(separator: " ").dropFirst().compactMap { Int64($0) }
+        guard ticks.count >= 7 else { return .zero }
+        let busy = ticks[0] + ticks[1] + ticks[2] + ticks[5] + ticks[6]
+        return .milliseconds(busy * 1000 / Int64(sysconf(Int32(_SC_CLK_TCK))))
+    }
+
+    /// The processes whose command lines contain all of some words.
+    static func find(_ words: [String]) -> [Int32] {
+        let entries = (try? Files.names(in: "/proc")) ?? []
+        return entries.compactMap { Int32($0) }.filter { pid in
+            guard let line = ProcessMeter(pid: pid).read("cmdline") else { return false }
+            return words.allSatisfy { line.contains($0) }
+        }.sorted()
+    }
+
+    private func read(_ file: String) -> String? {
+        Files.line("/proc/\(self.pid)/\(file)")
+    }
+
+    private func sum(_ name: String, of file: String) -> Int { self.meters.reduce(0) { $0 + $1.field(name, of: file) } }
+
+    /// A line `Name:  123 kB`, in bytes; 0 when the process is gone.
+    private func field(_ name: String, of file: String) -> Int {
+        guard let line = self.read(file)?.split(separator: "\n").first(where: { $0.hasPrefix(name + ":") }) else {
+            return 0
+        }
+        let words = line.split(whereSeparator: { $0 == " " || $0 == "\t" })
+        return words.count > 1 ? (Int(words[1]) ?? 0) * 1024 : 0
+    }
+}

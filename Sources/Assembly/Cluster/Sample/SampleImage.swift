@@ -1,0 +1,135 @@
+package import KubernetesAPI
+internal import Linux
+internal import Proxy
+package import Runtime
+internal import Wire
+
+/// The sample's image, made from the machine's own static busybox: no network is needed.
+package struct SampleImage {
+    /// The name under which the image is stored.
+    package static let name = "martlet.local/hello:1"
+
+    /// The port at which the image's server answers with the name of its pod.
+    static let port = 8080
+
+    /// A probe that asks the image's web server every second.
+    package static var probe: CoreV1.Probe {
+        CoreV1.Probe {
+            $0.periodSeconds = 1
+            $0.handler.httpGet = CoreV1.HTTPGetAction {
+                $0.path = "/"
+                $0.port.intVal = Int32(Self.port)
+            }
+        }
+    }
+
+    private static let tools = [
+        "sh", "httpd", "hostname", "sleep", "cat", "echo", "wget", "nslookup", "ls", "env", "id",
+    ]
+
+    /// Makes and imports the image, unless the store has it.
+    package static func ensure(in store: ImageStore, scratch: String) async throws {
+        if try store.find(Self.name) != nil { return }
+        let directory = "\(scratch)/sample-image"
+        try Files.makeDirectories(directory, mode: 0o700)
+        defer { try? Files.removeTree(directory) }
+        let script = "hostname > /www/index.html; exec httpd -f -p \(Self.port) -h /www"
+        let layout = try await Self.makeLayout(in: directory, name: Self.name, command: ["sh", "-c", script])
+        _ = try await store.importImages(from: layout)
+    }
+
+    /// Makes an OCI layout in a directory that is there.
+    ///
+    /// - Parameter command: the busybox command that the image runs by default.
+    /// - Parameter payload: the bytes of an extra file, which only adds to the size of the image.
+    package static func makeLayout(
+        in directory: String,
+        name: String,
+        command: [String],
+        payload: [UInt8] = []
+    ) async throws -> String {
+        let root = try Self.makeRoot(in: directory)
+        if !payload.isEmpty { try Files.write(payload, to: "\(root)/payload") }
+        let layer = "\(directory)/layer.tar"
+        // The same bytes whenever and by whomever it is made.
+        try await Program(path: "/bin/tar").run(
+            ["--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", layer, "."]
+        )
+        let words = (["/bin/busybox"] + command).map { "\"\($0)\"" }.joined(separator: ",")
+        return try Self.makeLayout(in: directory, name, words, layer: try Files.read(layer, upTo: 128 << 20))
+    }
+
+    private static func makeRoot(in directory: String) throws -> String {
+        let root = "\(directory)/root"
+        for name in ["bin", "etc", "tmp", "www", "proc", "sys", "dev"] {
+            try Files.makeDirectories("\(root)/\(name)")
+        }
+        let candidates = ["/bin/busybox", "/usr/bin/busybox"]
+        guard let busybox = candidates.first(where: Files.exists) else {
+            throw BootstrapError(.file, "busybox is not installed (Debian: busybox-static)")
+        }
+        let bytes = try Files.read(busybox, upTo: 64 << 20)
+        try Files.write(bytes, to: "\(root)/bin/busybox", mode: 0o755)
+        for tool in Self.tools {
+            // A script in place of a link: each tool is this one program by another name.
+            try Files.write(
+                Array("#!/bin/busybox sh\nexec /bin/busybox \(tool) \"$@\"\n".utf8),
+                to: "\(root)/bin/\(tool)",
+                mode: 0o755
+            )
+        }
+        try Files.write(Array("root:x:0:0::/:/bin/sh\n".utf8), to: "\(root)/etc/passwd")
+        return root
+    }
+
+    private static func makeLayout(
+        in directory: String,
+        _ name: String,
+        _ command: String,
+        layer: [UInt8]
+    ) throws -> String {
+        let layout = "\(directory)/layout"
+        let blobs = "\(layout)/blobs/sha256"
+        try Files.makeDirectories(blobs)
+        func store(_ bytes: [UInt8]) throws -> (digest: ImageDigest, size: Int) {
+            let digest = ImageDigest(of: bytes)
+            try Files.write(bytes, to: "\(blobs)/\(digest.hex)")
+            return (digest, bytes.count)
+        }
+        let content = try store(layer)
+        let configuration = try store(
+            Array(
+                """
+                {"architecture":"\(Self.architecture)","os":"linux","config":{"Env":["PATH=/bin"],\
+                "Cmd":[\(command)]},\
+                "rootfs":{"type":"layers","diff_ids":["\(content.digest)"]}}
+                """.utf8
+            )
+        )
+        let manifest = try store(
+            Array(
+                """
+                {"schemaVersion":2,"mediaType":"application/vnd.oci.image.manifest.v1+json",\
+                "config":{"mediaType":"application/vnd.oci.image.config.v1+json",\
+                "digest":"\(configuration.digest)","size":\(configuration.size)},\
+                "layers":[{"mediaType":"application/vnd.oci.image.layer.v1.tar",\
+                "digest":"\(content.digest)","size":\(content.size)}]}
+                """.utf8
+            )
+        )
+        let index = """
+            {"schemaVersion":2,"manifests":[{"mediaType":"application/vnd.oci.image.manifest.v1+json",\
+            "digest":"\(manifest.digest)","size":\(manifest.size),\
+            "annotations":{"io.containerd.image.name":"\(name)"}}]}
+            """
+        try Files.write(Array(index.utf8), to: "\(layout)/index.json")
+        try Files.write(Array(#"{"imageLayoutVersion":"1.0.0"}"#.utf8), to: "\(layout)/oci-layout")
+        return layout
+    }
+
+    #if arch(arm64)
+        private static let architecture = "arm64"
+    #else
+        private static let architecture = "amd64"
+    #endif
+}

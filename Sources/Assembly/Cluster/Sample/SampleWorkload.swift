@@ -1,0 +1,151 @@
+internal import Core
+internal import Identity
+package import KubernetesAPI
+internal import KubernetesClient
+package import Logging
+internal import NIOCore
+internal import Runtime
+internal import Transport
+internal import Wire
+
+/// The sample that `make up` ends with: a Deployment of three replicas, a Service, and a check that they answer.
+package struct SampleWorkload {
+    private static let name = "hello"
+    /// The number of pods of the sample's Deployment.
+    package static let replicas = 3
+    private static let nodePort = 30080
+    private static let startTime = Duration.seconds(90)
+    private static let pollInterval = Duration.milliseconds(50)
+    private static let clock = SystemWallClock()
+
+    let options: ClusterOptions
+    let console: Console
+    let logger: Logger
+    /// By what its containers are held to be alive and ready; nil: by running.
+    let probe: CoreV1.Probe?
+
+    /// Prepares the sample for a running cluster. Nothing is created before `run`.
+    package init(options: ClusterOptions, console: Console, logger: Logger, probe: CoreV1.Probe? = nil) {
+        self.options = options
+        self.console = console
+        self.logger = logger
+        self.probe = probe
+    }
+
+    /// Makes what is missing, waits for all replicas, and asks the Service until each has answered.
+    package func run() async throws {
+        let layout = ClusterLayout(self.options)
+        let connection = try Kubeconfig(path: self.options.kubeconfigPath).connection()
+        let client = try KubernetesClient(
+            ClientConfiguration(connection, userAgent: "martlet-sample"),
+            logger: self.logger
+        )
+        try await self.console.step("sample image") {
+            let store = try ImageStore(directory: layout.images)
+            try await SampleImage.ensure(in: store, scratch: self.options.stateDirectory)
+        }
+        let service = try await self.console.step("sample workload") {
+            try await Self.ensure(self.deployment, client)
+            try await Self.ensure(self.service, client)
+            try await self.waitForReplicas(client)
+            return try await client.get(CoreV1.Service.self, namespace: "default", name: Self.name)
+        }
+        try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
+        try await self.prove("NodePort", host: self.options.nodeAddress, port: Self.nodePort)
+    }
+
+    private func waitForReplicas(_ client: KubernetesClient) async throws {
+        let deadline = Self.clock.steady() + Self.startTime
+        while true {
+            let current = try await client.get(AppsV1.Deployment.self, namespace: "default", name: Self.name)
+            if Int(current.status.readyReplicas) == Self.replicas { return }
+            guard Self.clock.steady() < deadline else {
+                let ready = current.status.readyReplicas
+                throw BootstrapError(
+                    .notReady,
+                    "\(ready) of \(Self.replicas) replicas are ready after \(Self.startTime)"
+                )
+            }
+            try await Self.clock.sleep(for: Self.pollInterval)
+        }
+    }
+
+    private func prove(_ what: String, host: String, port: Int) async throws {
+        let url = "http://\(host.asURLHost):\(port)"
+        var answers: Set<String> = []
+        for _ in 0..<200 where answers.count < Self.replicas {
+            if let answer = await Self.ask(host: host, port: port, logger: self.logger) {
+                answers.insert(answer)
+            } else {
+                try await Self.clock.sleep(for: Self.pollInterval)
+            }
+        }
+        guard answers.count == Self.replicas else {
+            throw BootstrapError(.notReady, "\(what) \(url) answers from \(answers.count) replicas")
+        }
+        self.console.line("  curl \(url)  →  \(answers.sorted().joined(separator: ", "))")
+    }
+
+    /// The name of the replica that answers; nil when none does. Each request has a connection of its own, and so a
+    /// chance of its own to reach any replica.
+    package static func ask(host: String, port: Int, logger: Logger) async -> String? {
+        var options = HTTPClientOptions()
+        options.version = .http1
+        let endpoint = HTTPEndpoint.tcp(host: host, port: port)
+        guard let http = try? HTTPClient(endpoint: endpoint, options: options, logger: logger) else { return nil }
+        let response = try? await http.execute(HTTPRequestHead(method: "GET", path: "/"), timeout: .seconds(2))
+        let text = response?.status == 200 ? try? await response?.body.collect(upTo: 1 << 16) : nil
+        await http.shutdown()
+        return text.map { String(String(buffer: $0).prefix { !$0.isNewline }) }
+    }
+
+    private static func ensure<T: TypedMessage>(_ object: T, _ client: KubernetesClient) async throws {
+        do {
+            _ = try await client.get(T.self, namespace: "default", name: object.objectMeta.name)
+        } catch let error as StatusError where error.isNotFound {
+            try await client.create(object)
+        }
+    }
+
+    private var deployment: AppsV1.Deployment {
+        let labels = ["app": Self.name]
+        var deployment = AppsV1.Deployment()
+        deployment.metadata.namespace = "default"
+        deployment.metadata.name = Self.name
+        deployment.metadata.labels = labels
+        deployment.spec.replicas = Int32(Self.replicas)
+        var selector = MetaV1.LabelSelector()
+        selector.matchLabels = labels
+        deployment.spec.selector = selector
+        deployment.spec.template.metadata.labels = labels
+        var container = CoreV1.Container()
+        container.name = Self.name
+        container.image = SampleImage.name
+        container.imagePullPolicy = "IfNotPresent"
+        // The server is the first process of its pod and has no handler for SIGTERM: there is nothing to wait for.
+        deployment.spec.template.spec.terminationGracePeriodSeconds = 1
+        var port = CoreV1.ContainerPort()
+        port.containerPort = Int32(SampleImage.port)
+        port.protocol = "TCP"
+        container.ports = [port]
+        container.livenessProbe = self.probe
+        container.readinessProbe = self.probe
+        deployment.spec.template.spec.containers = [container]
+        return deployment
+    }
+
+    private var service: CoreV1.Service {
+        var service = CoreV1.Service()
+        service.metadata.namespace = "default"
+        service.metadata.name = Self.name
+        service.spec.type = "NodePort"
+        service.spec.selector = ["app": Self.name]
+        var port = CoreV1.ServicePort()
+        port.protocol = "TCP"
+        port.port = 80
+        port.targetPort.intVal = Int32(SampleImage.port)
+        port.nodePort = Int32(Self.nodePort)
+        service.spec.ports = [port]
+        return service
+    }
+}

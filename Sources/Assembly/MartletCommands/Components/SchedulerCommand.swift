@@ -1,0 +1,43 @@
+internal import ArgumentParser
+internal import Cluster
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Scheduler
+
+/// `martlet scheduler`.
+struct SchedulerCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(commandName: "scheduler", abstract: "Run the scheduler alone.")
+
+    @Option(
+        help: "Kubeconfig with the API server's address and the scheduler's credentials, unless --config names one."
+    )
+    var kubeconfig = ""
+    @Option(help: "KubeSchedulerConfiguration file, with profiles and extenders.") var config = ""
+    @Option(help: "Leader election among several schedulers: true or false.") var leaderElect: Bool?
+    @OptionGroup var features: FeatureGateFlags
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        let logger = self.logging.logger()
+        let files = CertificateFiles(logger)
+        let settings = try SchedulerSettings(path: self.config, flag: "--config")
+        guard let kubeconfig = settings.kubeconfig.nonEmpty ?? self.kubeconfig.nonEmpty else {
+            throw ValidationError("--kubeconfig is missing")
+        }
+        var configuration = Scheduler.Configuration(
+            client: try ClientFlags.parse(["--kubeconfig", kubeconfig]).client(
+                "scheduler",
+                files: files,
+                logger: logger
+            ),
+            seed: .random(in: 0...UInt64.max),
+            logger: logger
+        )
+        configuration.settings = settings
+        configuration.settings.allocatesDevices = try self.features.gates().has(.dynamicResourceAllocation)
+        if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
+        try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
+            try await Scheduler(configuration).run()
+        }
+    }
+}

@@ -1,0 +1,51 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Core
+internal import Proxy
+
+/// `martlet proxy`.
+struct ServiceProxyCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(commandName: "proxy", abstract: "Run the service proxy alone.")
+
+    @OptionGroup var clientFlags: ClientFlags
+    @Option(help: "Node name; by default the hostname.") var hostnameOverride: String?
+    @Option(help: "CIDR ranges for pod IPs, one for each address family, separated by a comma.")
+    var clusterCidr = "10.244.0.0/16"
+    @Option(help: "This node's pod CIDRs, separated by a comma.") var nodeCidr = "10.244.0.0/24"
+    @Option(help: "Port of /healthz and /livez; 0 for none.") var healthzPort = ProxyConfiguration.standardPorts.health
+    @Option(help: "Port of /metrics at 127.0.0.1; 0 for none.")
+    var metricsPort = ProxyConfiguration.standardPorts.metrics
+    @Option(help: "The nftables table to manage.") var table = "martlet"
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        try HostRequirements.check()
+        let logger = self.logging.logger()
+        let files = CertificateFiles(logger)
+        var configuration = ProxyConfiguration(
+            nodeName: self.hostnameOverride ?? NodeAddress.hostName(),
+            podRanges: try Self.ranges(self.clusterCidr, flag: "--cluster-cidr"),
+            nodePodRanges: try Self.ranges(self.nodeCidr, flag: "--node-cidr")
+        )
+        configuration.healthPort = self.healthzPort == 0 ? nil : self.healthzPort
+        configuration.metricsPort = self.metricsPort == 0 ? nil : self.metricsPort
+        configuration.tableName = self.table
+        let proxy = ServiceProxy(
+            configuration: configuration,
+            client: try self.clientFlags.client("proxy", files: files, logger: logger),
+            clock: SystemWallClock(),
+            seed: .random(in: 0...UInt64.max),
+            logger: logger
+        )
+        try await ComponentRun.supervised("proxy", logger: logger, following: files) { try await proxy.run() }
+    }
+
+    private static func ranges(_ text: String, flag: String) throws -> [CIDR] {
+        let texts = text.split(separator: ",")
+        let ranges = texts.compactMap { CIDR(network: String($0)) }
+        guard !texts.isEmpty, Set(ranges.map(\.family)).count == texts.count else {
+            throw BootstrapError(.badOption, "\(flag): \(text) is not one CIDR range for each address family")
+        }
+        return ranges
+    }
+}

@@ -1,0 +1,81 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Documents
+
+/// `martlet config`: the node's settings.
+struct ConfigCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "config",
+        abstract: "Show, check and explain the settings.",
+        discussion: """
+            Settings come from \(SettingsFile.defaultPath), from the files in \(SettingsFile.defaultPath).d, \
+            and from flags. What was set stays set until it is changed, in either way.
+
+            Examples:
+
+              martlet config show                     Print the settings of the next start.
+              martlet config explain apiServer.oidc   Describe the keys for OIDC.
+              martlet config validate new.yaml        Check a file before you install it.
+              martlet config unset kubelet.maxPods    Forget a flag of an earlier start.
+            """,
+        subcommands: [Show.self, Validate.self, Explain.self, Unset.self, Schema.self]
+    )
+
+    struct Show: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Print the settings of the next start as a configuration file, each with its source."
+        )
+
+        @Flag(help: "Include the settings that have their defaults.") var all = false
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).show(includingDefaults: self.all) }
+    }
+
+    struct Validate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Check the settings of the next start, and the files that they name. Nothing is changed."
+        )
+
+        @Argument(help: "A file to check in place of the node's own configuration file.") var file: String?
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).validate(file: self.file) }
+    }
+
+    struct Explain: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Describe the keys of the configuration file.")
+
+        @Argument(help: "A key such as kubelet.maxPods, a section, or a flag without its dashes; by default all.")
+        var key: String?
+        @Flag(help: "Print the reference page of the user guide.") var markdown = false
+
+        func run() async throws {
+            let reference = try SettingsReference()
+            let entries = try self.key.map(reference.entries) ?? reference.entries
+            let text = self.markdown ? reference.markdown : entries.map(SettingsReference.text).joined(separator: "\n")
+            Console().line(String(text.dropLast()))
+        }
+
+        func validate() throws {
+            if self.markdown, self.key != nil { throw ValidationError("--markdown prints all keys") }
+        }
+    }
+
+    struct Unset: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Forget saved settings, so that the next start takes them from the file or has their defaults."
+        )
+
+        @Argument(help: "Keys, sections, or flags without their dashes.") var keys: [String]
+        @OptionGroup var node: InstalledNode
+
+        func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).unset(self.keys) }
+    }
+
+    struct Schema: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Print the file's JSON schema, for editors.")
+
+        func run() async throws { Console().line(try SettingsReference().schema.text) }
+    }
+}

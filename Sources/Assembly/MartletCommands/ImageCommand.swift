@@ -1,0 +1,96 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Runtime
+
+/// `martlet image`: the images of a node.
+struct ImageCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "image",
+        abstract: "Import, pull, list and remove the node's images.",
+        subcommands: [Import.self, Pull.self, List.self, Remove.self]
+    )
+
+    /// The flags that locate the image store.
+    struct Flags: ParsableArguments {
+        @Option(help: "The cluster's data directory.")
+        var dataDir = SettingsFile.dataDirectory
+
+        /// The node's image store, or that of each local node.
+        func stores() throws -> [ImageStore] { try InstalledNode.imageStores(in: self.dataDir) }
+    }
+
+    /// Prints each line once: local nodes mostly have the same images.
+    private static func report(_ lines: [String]) {
+        var seen: Set<String> = []
+        for line in lines where seen.insert(line).inserted { Console().line(line) }
+    }
+
+    struct Import: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Import an OCI layout (directory or archive) or a `docker save` archive."
+        )
+
+        @OptionGroup var flags: Flags
+        @Option(help: "The name of images that the file does not name.") var name: String?
+        @Argument(help: "The file or directory.") var path: String
+
+        func run() async throws {
+            var lines: [String] = []
+            for store in try self.flags.stores() {
+                for image in try await store.importImages(from: self.path, name: self.name) {
+                    lines += (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0) \(image.id)" }
+                }
+            }
+            ImageCommand.report(lines)
+        }
+    }
+
+    struct Pull: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Fetch an image from its registry.")
+
+        @OptionGroup var flags: Flags
+        @OptionGroup var logging: LoggingFlags
+        @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
+        var registryConfigPath = "/etc/martlet/certs.d"
+        @Argument(help: "The image's name.") var name: String
+
+        func run() async throws {
+            var lines: [String] = []
+            for store in try self.flags.stores() {
+                let hosts = RegistryHosts(directory: self.registryConfigPath)
+                let image = try await store.pull(self.name, from: hosts, logger: self.logging.logger())
+                lines.append("\(image.tags.first ?? self.name) \(image.id)")
+            }
+            ImageCommand.report(lines)
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List the images.")
+
+        @OptionGroup var flags: Flags
+
+        func run() async throws {
+            let lines = try self.flags.stores().flatMap { try $0.list() }.flatMap { image in
+                (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0)\t\(image.id)\t\(image.size)" }
+            }
+            ImageCommand.report(lines)
+        }
+    }
+
+    struct Remove: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Remove an image. Layers of running containers stay until these end."
+        )
+
+        @OptionGroup var flags: Flags
+        @Argument(help: "The image's name, digest or id.") var name: String
+
+        func run() async throws {
+            let stores = try self.flags.stores().filter { try $0.find(self.name) != nil }
+            guard !stores.isEmpty else { throw BootstrapError(.file, "no image \(self.name)") }
+            // Which containers run is known to the runtime alone: without it no layer counts as free.
+            for store in stores { try store.remove(self.name, layersInUse: Set(try store.list().flatMap(\.layers))) }
+        }
+    }
+}

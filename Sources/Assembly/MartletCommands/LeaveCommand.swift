@@ -1,0 +1,21 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Core
+
+/// `martlet leave`: takes this machine out of its cluster, which goes on.
+struct LeaveCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "leave",
+        abstract: "Remove this node from its cluster, with its member of the store, and reset the machine.",
+        discussion:
+            "Its pods end at once and are replaced elsewhere; `kubectl drain` beforehand respects their budgets."
+    )
+
+    @OptionGroup var node: InstalledNode
+    @OptionGroup var removal: RemovalFlags
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        try await NodeDeparture(removal: self.removal, logger: self.logging.logger()).run(self.node.options())
+    }
+}

@@ -1,0 +1,66 @@
+package import ArgumentParser
+internal import Cluster
+
+/// `martlet`: Kubernetes in one binary.
+package struct MartletCommand: AsyncParsableCommand {
+    package static let configuration = CommandConfiguration(
+        commandName: "martlet",
+        abstract: "Kubernetes in one binary.",
+        discussion: """
+            Examples:
+
+              martlet up --detach      Start a cluster on this machine.
+              martlet init             Start a cluster that other machines can join.
+              martlet reset            Remove the cluster from this machine.
+            """,
+        version: ProgramVersion.text,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Cluster",
+                subcommands: [
+                    UpCommand.self, StopCommand.self, ResetCommand.self, ConfigCommand.self, KubeconfigCommand.self,
+                    ImageCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Multi-node",
+                subcommands: [
+                    InitCommand.self, JoinCommand.self, TokenCommand.self, LeaveCommand.self, NodeCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Maintenance",
+                subcommands: [
+                    UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
+                    CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
+                ]
+            ),
+            CommandGroup(
+                name: "Component",
+                subcommands: [
+                    APIServerCommand.self, StoreCommand.self, SchedulerCommand.self, ControllerManagerCommand.self,
+                    KubeletCommand.self, ServiceProxyCommand.self, DNSCommand.self, RuntimeCommand.self,
+                    CloudControllerManagerCommand.self, CloudProviderCommand.self,
+                ]
+            ),
+            CommandGroup(name: "Other", subcommands: [VersionCommand.self]),
+        ]
+    )
+
+    /// Made by the argument parser.
+    package init() {}
+
+    /// Runs the command line and exits. `martlet up` is begun before the process has a second thread.
+    package static func start() -> Never {
+        guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
+            AsyncMain.run { await Self.main() }
+        }
+        do {
+            var command = try Self.parseAsRoot()
+            try command.run()
+        } catch {
+            Self.exit(withError: error)
+        }
+        Self.exit()
+    }
+}

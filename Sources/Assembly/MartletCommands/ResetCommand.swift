@@ -1,0 +1,31 @@
+internal import ArgumentParser
+internal import Cluster
+
+/// `martlet reset`: the machine as it was before `martlet up`.
+struct ResetCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "reset",
+        abstract: "Remove a cluster: processes, containers, mounts, links, rules and files.",
+        discussion: """
+            Asks before it begins, where there is a terminal to ask at. Of the directories only what Martlet made is \
+            removed; one that is no cluster's is refused. Local volumes that hold data stay, unless \
+            --delete-volumes is given or you confirm their deletion at the terminal.
+            """
+    )
+
+    @OptionGroup var cluster: ClusterFlags
+    @OptionGroup var logging: LoggingFlags
+
+    @OptionGroup var removal: RemovalFlags
+
+    func run() async throws {
+        let options = try self.cluster.options()
+        let console = Console()
+        try HostRequirements.check()
+        let plan = try ResetPlan(options)
+        let deletesVolumes = try self.removal.ask(about: plan, heading: "This removes for good:", console: console)
+        let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
+        try await teardown.leaveStore(force: self.removal.confirmation.force)
+        try await teardown.reset(deletingVolumes: deletesVolumes)
+    }
+}

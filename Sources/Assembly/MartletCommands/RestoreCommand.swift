@@ -1,0 +1,40 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Core
+
+/// `martlet restore`: a control plane from a backup, in place or on another machine.
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Start a control plane from a backup, on this or on another machine.",
+        discussion: """
+            A node that is on this machine is stopped with its pods, and its store and keys are moved aside. Its \
+            volumes and images stay. Volumes that only the backup has are restored. A machine that is no node of the \
+            backup's cluster takes the name of the backup's node, to which those volumes are bound.
+
+            The control plane is the store's only member; further ones join it. Address ranges, DNS domain, feature \
+            gates, ingress and load balancer settings, and the API server's settings are those of the backup. \
+            --control-plane-endpoint and --control-plane-vip replace the backup's load balancer and virtual IP; this \
+            node's IP as the endpoint does away with both.
+            """
+    )
+
+    @Argument(help: "The archive that `martlet backup` made.") var path: String
+    @Option(help: "The file with the key of an encrypted backup.") var keyFile: String?
+    @Flag(help: "Also restore the volumes that this machine still has; their present data are moved aside.")
+    var volumes = false
+    @OptionGroup var node: NodeFlags
+    @OptionGroup var confirmation: ConfirmationFlag
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        try HostRequirements.check()
+        try await NodeRestore(
+            path: self.path,
+            keyFile: self.keyFile,
+            volumes: self.volumes,
+            confirmation: self.confirmation,
+            logger: self.logging.logger()
+        ).run(ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2))))
+    }
+}

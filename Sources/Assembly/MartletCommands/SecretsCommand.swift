@@ -1,0 +1,42 @@
+internal import ArgumentParser
+internal import Cluster
+
+/// `martlet secrets`: the keys under which a cluster's secrets lie in its store.
+struct SecretsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "secrets",
+        abstract: "Look after the keys under which secrets lie in the store.",
+        subcommands: [Initialize.self, Rotate.self]
+    )
+
+    struct Initialize: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "init",
+            abstract: "Make new keys where the file with the old ones is lost for good.",
+            discussion: "Secrets under the old keys cannot be read any more; `kubectl delete secret` removes them."
+        )
+
+        @OptionGroup var cluster: ClusterFlags
+
+        func run() async throws {
+            let path = ClusterLayout(try self.cluster.options()).encryption
+            try EncryptionKeys.make(path)
+            Console().line("made \(path) with a new key")
+        }
+    }
+
+    struct Rotate: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Make a new key: a running server writes all secrets anew under it within seconds."
+        )
+
+        @OptionGroup var cluster: ClusterFlags
+
+        func run() async throws {
+            let path = ClusterLayout(try self.cluster.options()).encryption
+            for name in try await EncryptionKeys.rotate(path, ofNodeIn: self.cluster.dataDir) {
+                Console().line("\(path) has a new primary key \(name); older keys remain for decryption")
+            }
+        }
+    }
+}

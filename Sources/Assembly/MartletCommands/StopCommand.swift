@@ -1,0 +1,31 @@
+internal import ArgumentParser
+internal import Cluster
+
+/// `martlet stop`: ends a cluster's process and keeps its data.
+struct StopCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "stop",
+        abstract: "Stop the control plane and the kubelet; pods keep running unless --all is given.",
+        discussion: """
+            With --all each container gets its stop signal and its pod's grace period, kube-system last; preStop \
+            hooks do not run. The next `martlet up` finds the node as after a reboot. The pods of a cluster \
+            of `--nodes` are always stopped, with their nodes.
+            """
+    )
+
+    @OptionGroup var cluster: ClusterFlags
+    @OptionGroup var logging: LoggingFlags
+
+    @Flag(help: "Stop the pods too, and remove their mounts, links and rules.")
+    var all = false
+
+    func run() async throws {
+        let options = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
+        try HostRequirements.check()
+        let plan = try ResetPlan(options)
+        let console = Console()
+        guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
+        let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
+        try await teardown.stop(includingPods: self.all)
+    }
+}

@@ -1,0 +1,60 @@
+internal import ArgumentParser
+internal import Cluster
+internal import Core
+
+/// `martlet up`: a whole cluster on this machine. It is synchronous, since its process forks: see `ForkedProcess`.
+struct UpCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "up",
+        abstract: "Run a whole cluster on this machine.",
+        discussion: """
+            Stays in the foreground until interrupted, or with --detach until the cluster is ready. After `martlet \
+            init` or `martlet join` it starts that node. Settings come from the configuration file and from flags, \
+            and stay as they were set until they are changed: see `martlet config`.
+
+            Examples:
+
+              martlet up --detach                            Start the cluster in the background.
+              martlet up --detach --kubelet-arg max-pods=200 Start it with room for more pods.
+              martlet up --nodes 3                           Start three nodes on this machine.
+            """
+    )
+
+    @OptionGroup var node: NodeFlags
+    @OptionGroup(title: "Nodes on this machine") var localNodes: LocalCluster.Flags
+    @OptionGroup var logging: LoggingFlags
+
+    @Flag(help: "Return once the cluster is ready, and leave it running.")
+    var detach = false
+
+    @Flag(help: "With --detach: also run a sample Deployment and Service, and show that they answer.")
+    var sample = false
+
+    @Flag(help: "If the store's log is damaged, discard everything after the damage and continue.")
+    var forceNewCluster = false
+
+    /// The file descriptor on which a detached cluster reports readiness: see `ReadyReport`.
+    @Option(help: .hidden)
+    var readyDescriptor: Int32?
+
+    /// The file descriptor of the `ProcessLock` that the starting command has taken for this process.
+    @Option(help: .hidden)
+    var lockDescriptor: Int32?
+
+    /// The file descriptor of the API server's socket, which `martlet upgrade` has kept listening.
+    @Option(help: .hidden)
+    var listenerDescriptor: Int32?
+
+    func run() throws {
+        try HostRequirements.check()
+        try NodeStart(
+            detach: self.detach,
+            sample: self.sample,
+            forceNewCluster: self.forceNewCluster,
+            readyDescriptor: self.readyDescriptor,
+            lockDescriptor: self.lockDescriptor,
+            listenerDescriptor: self.listenerDescriptor,
+            logger: self.logging.logger()
+        ).run(ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2))))
+    }
+}

@@ -1,0 +1,11 @@
+internal import ArgumentParser
+internal import Cluster
+
+/// `martlet version`.
+struct VersionCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(commandName: "version", abstract: "Print the version.")
+
+    func run() {
+        Console().line(ProgramVersion.text)
+    }
+}
