@@ -464,7 +464,9 @@ let package = Package(
                 "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks", "TestSupport",
                 arguments, logging,
             ],
-            resources: [.copy("Patterns"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh")]
+            resources: [
+                .copy("Patterns"), .copy("Scripts"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh"),
+            ]
         ),
     ],
     // Not gnu11, in which "linux", the name of fields of ours, is a macro.

@@ -5,26 +5,7 @@ import Testing
 struct DNSAndServicesTests {
     @Test(.isolatedMachine) func theCorefileIsFollowedAndItsFaultsAreEvents() throws {
         let output = try IsolatedMachine.run(
-            #"""
-            timeout 100 $M up $F --detach >/dev/null
-            corefile() {
-                kubectl -n kube-system create configmap coredns --from-literal=Corefile="$1" --dry-run=client -o json \
-                    | kubectl apply -f - >/dev/null
-            }
-            address() { busybox nslookup -type=a -port=10053 $1 192.0.2.1 | grep -oP '^Address: \K[0-9.]+$'; }
-            event() {
-                k -n kube-system get events --field-selector reason=$1 -o jsonpath='{.items[0].message}' | grep line
-            }
-            metrics() { curl -sf -m 5 192.0.2.1:9153/metrics; }
-            corefile $'. {\n hosts {\n 192.0.2.80 registry.test\n }\n autopath\n prometheus :9153\n}'
-            echo "== followed"; eventually address registry.test; eventually event UnsupportedDirective
-            echo "== metrics"; eventually metrics | grep -c '^coredns_dns_responses_total{rcode="NOERROR"'
-            corefile '. {'
-            echo "== broken"; eventually event InvalidCorefile; eventually address registry.test
-            k -n kube-system delete configmap coredns >/dev/null
-            echo "== deleted"; until_true eval '! metrics' && address registry.test
-            eventually address kubernetes.default.svc.cluster.local
-            """#
+            ShellScript.text("DNSAndServices/the-corefile-is-followed-and-its-faults-are-events")
         )
         KubectlScript.compare(
             output,
@@ -104,22 +85,5 @@ struct DNSAndServicesTests {
     }
 
     /// Deletes or changes what the cluster has made itself, in the kernel, among files and in the API.
-    private static let damage = """
-        shown() {
-            k get pods --field-selector=status.phase=Running -o wide --no-headers | awk '{print $1, $4, $6}'
-        }
-        pods=$(shown); node=$(k get nodes -o name | cut -d/ -f2)
-        cp $D/kubeconfig $D/admin; export KUBECONFIG=$D/admin
-        rm $D/kubeconfig $D/data/cni/10-martlet.conflist $D/state/runtime.sock
-        nft flush ruleset
-        sysctl -qw net.ipv4.ip_forward=0 net.ipv4.conf.all.route_localnet=0
-        ip link delete $(ip -br link show type bridge | cut -d' ' -f1)
-        gone() { k delete --wait=false "$@" >/dev/null; }
-        gone node/$node namespace/kube-node-lease clusterrole/system:kube-scheduler flowschema/probes \\
-            clusterrolebinding/martlet:kubelet-bootstrap
-        gone service/kubernetes endpointslice/kubernetes configmap/kube-root-ca.crt serviceaccount/default
-        gone endpoints/hello
-        gone endpointslice -l kubernetes.io/service-name=hello
-        gone -n kube-system service/kube-dns endpointslice/kube-dns configmap/extension-apiserver-authentication
-        """
+    private static let damage = ShellScript.text("DNSAndServices/damage")
 }

@@ -4,52 +4,7 @@ import Testing
 @Suite(.serialized)
 struct FeatureGateTests {
     @Test(.isolatedMachine) func podsUseWhatIsSwitchedOn() throws {
-        let output = try IsolatedMachine.run(
-            """
-            timeout 100 $M up $F --detach --sample --feature-gates=AllAlpha=true,AllBeta=true >/dev/null
-            cat > $D/pod.yaml <<'YAML'
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: p}
-            spec:
-              hostUsers: false
-              volumes: [{name: tools, image: {reference: "martlet.local/hello:1"}}, {name: own, emptyDir: {}}]
-              containers:
-              - name: c
-                image: martlet.local/hello:1
-                command: [sh, -c, "trap exit TERM; while true; do sleep 0.2; done"]
-                resources: {requests: {cpu: 100m, memory: 32Mi}, limits: {cpu: 200m, memory: 64Mi}}
-                volumeMounts: [{name: tools, mountPath: /tools}, {name: own, mountPath: /own}]
-            YAML
-            k apply -f $D/pod.yaml; k wait --for=condition=Ready pod/p --timeout=120s
-            echo "== users"
-            k exec p -- sh -c 'id -u; read inside outside count </proc/self/uid_map
-                [ $outside -gt 0 ] && echo $inside $count; echo x > /own/x && echo written'
-            echo "== image"; k exec p -- busybox cmp /bin/busybox /tools/bin/busybox && echo same
-            k exec p -- sh -c 'echo x > /tools/x' | grep -o 'Read-only file system'
-            echo "== resize"
-            resize() {
-                k patch pod p --subresource=resize -p '{"spec":{"containers":[{"name":"c","resources":'"$1"'}]}}'
-            }
-            limits() { k get pod p -o jsonpath='{.status.containerStatuses[0].resources.limits.cpu} {.status.resize}'; }
-            has() { [ "$(limits)" = "$1" ]; }
-            resize '{"requests":{"cpu":"150m"},"limits":{"cpu":"400m","memory":"96Mi"}}'
-            until_true has "400m "; limits; echo
-            k get pod p -o jsonpath='{.status.containerStatuses[0].restartCount}'; echo
-            id=$(k get pod p -o jsonpath='{.status.containerStatuses[0].containerID}'); id=${id#*//}
-            # Version 1 or 2, of the container and of its pod.
-            for group in $(find /sys/fs/cgroup -type d -name "*$id*"); do
-                for place in $group $group/..; do
-                    cat $place/{cpu.max,cpu.cfs_quota_us,memory.max,memory.limit_in_bytes} 2>/dev/null
-                done
-            done | sort -u
-            echo "== refused"
-            resize '{"requests":{"cpu":"900"},"limits":{"cpu":"1000"}}' >/dev/null
-            until_true has "400m Infeasible"; limits; echo
-            resize '{"limits":{"memory":null}}' | grep -o 'resource limits cannot be removed'
-            echo "== api"; k get --raw /api/v1 | grep -o 'pods/resize'
-            """
-        )
+        let output = try IsolatedMachine.run(ShellScript.text("FeatureGate/pods-use-what-is-switched-on"))
         #expect(output["users"] == "0\n0 65536\nwritten", "\(output)")
         #expect(output["image"] == "same\nRead-only file system", "\(output)")
         #expect(output["resize"]?.hasPrefix("pod/p patched\n400m \n0\n") == true, "\(output)")

@@ -75,43 +75,7 @@ struct MctlForwardTests {
         scripts: [Self.forwarding, Self.copying, Self.proxying]
     )
 
-    private static let forwarding = """
-        echo "== pod"; forward pod/served 18080:8080
-        echo "== name"; ports=2 forward served 18080:echo 18081:8080
-        echo "== service"; ports=2 forward svc/served 18080:web 18081:81
-        echo "== headless"; forward svc/headless 8080
-        echo "== address"; forward --address 127.0.0.1,localhost,192.0.2.1 served 18080:8080
-        echo "== chosen"; chosen=1 forward served :8080
-        echo "== taken"
-        take 18090
-        forward served 18090:8080 18091:8080 2>&1
-        try port-forward served 18090:8080
-        end $taken
-        echo "== refused"; tried=
-        try port-forward served
-        try port-forward nopod 80
-        try port-forward done 80
-        try port-forward served 0
-        try port-forward served 70000
-        try port-forward served a:80
-        try port-forward served web
-        try port-forward served 18000:talk
-        try port-forward svc/served 18000:83
-        try port-forward svc/served nothing
-        try port-forward svc/served 18000:82
-        try port-forward --address nowhere served 18000:8080
-        echo $tried
-        echo "== lost"
-        for program in kubectl $MCTL; do
-            rm -f $D/out
-            timeout 120 $program port-forward served 18080:81 >$D/out 2>$D/err & pid=$!
-            until_true forwards $D/out
-            echo hello | timeout 60 busybox nc 127.0.0.1 18080 >/dev/null
-            wait $pid; echo "status $?"
-            cat $D/out
-            sed -E 's/^E[0-9]{4} .*\\] //; s/[0-9a-f]{64}/ID/g; s#/[^"]*/netns[^"]*#PATH#' $D/err
-        done
-        """
+    private static let forwarding = ShellScript.text("MctlForward/forwarding")
 
     @Test func portsAreForwarded() throws {
         let output = try Self.cluster.output(of: Self.forwarding)
@@ -221,51 +185,7 @@ struct MctlForwardTests {
         KubectlScript.compare(output, expected)
     }
 
-    private static let proxying = """
-        mkdir -p $D/www/sub; echo hello > $D/www/a.txt; echo '<b>' > $D/www/sub/index.html
-        get() { curl -s -m 20 -o - -w '%{http_code} %{content_type}\\n' "$@"; }
-        # Asks both programs, started with the same arguments, the same things.
-        ask() {
-            for program in kubectl $MCTL; do
-                number=$((${number:-8200} + 1)); p=http://127.0.0.1:$number; answers=$D/answers.${program##*/}
-                rm -f $D/log
-                timeout 150 $program proxy --port=$number "${flags[@]}" >$D/log 2>&1 & pid=$!
-                until_true grep -q Starting $D/log
-                cat $D/log >$answers; "$@" >>$answers 2>&1
-                end $pid
-                sed -i "s/:$number/:PORT/g" $answers
-            done
-            diff $D/answers.kubectl $D/answers.mctl && echo same
-        }
-        plain() {
-            get $p/api/v1/namespaces/default/pods/pod | grep -v creationTimestamp
-            get $p/version; get $p/nowhere; get -H 'Host: evil.example' $p/version
-            get $p/api/v1/namespaces/default/pods/pod/exec; get -X POST $p/api/v1/namespaces -d '{}'
-            get -H 'Content-Type: application/json' $p/api/v1/namespaces/default/configmaps \\
-                -d "{\\"metadata\\":{\\"name\\":\\"made-$number\\"}}" | grep -c made
-            head -1 <(curl -sN -m 120 "$p/api/v1/namespaces/default/pods?watch=1") | cut -c1-20
-            get $p/api/v1/namespaces/default/pods/http:served:9/proxy/ | cut -c1-40
-            rm -f $D/pf
-            timeout 120 kubectl --server $p port-forward pod/served 18080:8080 >$D/pf & pf=$!
-            until_true grep -q Forwarding $D/pf; echo through | timeout 60 busybox nc 127.0.0.1 18080; end $pf
-        }
-        prefixed() {
-            get $p/custom/version; get $p/version; get $p/static/a.txt; get $p/static/; get $p/static/sub/
-            get $p/static/none; get $p/custom/api/v1/namespaces/kube-system
-            get -X DELETE $p/custom/api/v1/namespaces/default/configmaps/none
-        }
-        echo "== plain"; flags=(); ask plain
-        echo "== prefixed"
-        flags=(--api-prefix=/custom/ --www=$D/www --reject-methods=DELETE --accept-paths='^/version,^/api')
-        ask prefixed
-        echo "== socket"; rm $D/log
-        timeout 120 $MCTL proxy -u $D/socket >$D/log & pid=$!
-        until_true grep -q Starting $D/log; sed "s#$D##" $D/log; stat -c %a $D/socket
-        curl -s --unix-socket $D/socket http://localhost/healthz; echo; end $pid
-        echo "== refused"
-        take 8100
-        try proxy --port=8100; try proxy --port=8100 --unix-socket=/tmp/x; echo $tried; end $taken
-        """
+    private static let proxying = ShellScript.text("MctlForward/proxying")
 
     @Test func requestsAreProxied() throws {
         let output = try Self.cluster.output(of: Self.proxying)

@@ -6,19 +6,7 @@ import Testing
 struct MctlStreamTests {
     /// `try COMMAND…` runs a command by either and says where they differ; ids of one run count for nothing.
     static let start =
-        StreamTests.start + """
-            m() { timeout 60 $MCTL "$@" 2>&1; }
-            normal() { sed -E -i 's/kubectl/mctl/g; s/[0-9a-f]{64}/ID/g; /websocket: close sent/d' "$@"; }
-            try() {
-                timeout 120 kubectl "$@" </dev/null >$D/out1 2>$D/err1; s1=$?
-                timeout 120 $MCTL "$@" </dev/null >$D/out2 2>$D/err2; s2=$?
-                normal $D/out1 $D/err1 $D/out2 $D/err2
-                tried="$tried $s1"
-                cmp -s $D/out1 $D/out2 && cmp -s $D/err1 $D/err2 && [ $s1 = $s2 ] && return
-                echo "$*: status $s1 and $s2"; diff $D/out1 $D/out2; diff $D/err1 $D/err2
-            }
-
-            """
+        StreamTests.start + ShellScript.text("MctlStream/start")
 
     @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func commandsRun() throws {
         let output = try IsolatedMachine.run(

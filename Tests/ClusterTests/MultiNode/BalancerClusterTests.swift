@@ -4,47 +4,11 @@ import Testing
 
 /// Martlet's own load balancers, asked by a client outside the nodes' network namespaces.
 struct BalancerClusterTests {
-    private static let functions = #"""
-        prints() { local text=$1; shift; "$@" | grep -qE -- "$text"; }
-        lacks() { ! prints "$@"; }
-        get() { k get service $1 -o jsonpath="$2"; echo; }
-        addresses() { get $1 '{.status.loadBalancer.ingress[*].ip}'; }
-        problem() { until_true prints . get $1 '{..conditions..message}'; get $1 '{..conditions..message}'; }
-        balance() { k expose deployment hello --name $1 --type LoadBalancer --port $2 --target-port 8080 >/dev/null; }
-        change() { k patch service $1 -p "$2" >/dev/null; }
-        ask() { $outside curl -gs -m ${2:-1} http://$1/; }
-        answers() { until_true prints ^hello ask $1 && echo "answers at $1"; }
-
-        """#
+    private static let functions = ShellScript.text("BalancerCluster/functions")
 
     @Test(.isolatedMachine) func oneNodeServesAtItsOwnAddressAndAtAPools() throws {
         let output = try IsolatedMachine.run(
-            Self.functions + #"""
-                hostname one; unshare -n sleep 900 >/dev/null 2>&1 & client=$!; outside="nsenter -n -t $client"
-                until_true lacks up0 $outside ip link
-                ip link set up1 netns $client
-                $outside sh -c 'ip address add 192.0.2.2/24 dev up1; ip link set up1 up'
-                timeout 100 $M up $F --detach --sample > $D/up 2>&1 || cat $D/up
-                echo "== own address"; balance web 80; answers 192.0.2.1
-                echo "== conflicts"; balance second 80; problem second; balance api 6443; problem api
-                until_true prints 6443 k get events --field-selector reason=SyncLoadBalancerFailed && echo told
-                k delete service api >/dev/null
-                change web '{"spec": {"ports": [{"name": "more", "port": 6443}, {"name": "web", "port": 80}]}}'
-                until_true prints 192 addresses second && lacks . addresses web && echo "the next has its turn"
-                k delete service web second >/dev/null
-                until_true lacks load-balancer-ports k get nodes -o yaml && echo "no annotation"
-                balance web 80
-                echo "== pool"
-                $M stop $F >/dev/null
-                timeout 100 $M up $F --detach --load-balancer-pool 192.0.2.100 > $D/up 2>&1 || cat $D/up
-                answers 192.0.2.100; addresses web; balance second 80; problem second
-                echo "== source ranges"
-                change web '{"spec": {"loadBalancerSourceRanges": ["198.51.100.0/24"]}}'
-                until_true lacks hello ask 192.0.2.100 0.3 && echo "kept out"
-                change web '{"spec": {"loadBalancerSourceRanges": ["192.0.2.2/32"]}}'; answers 192.0.2.100
-                echo "== reset"
-                $M reset $F >/dev/null; { ip address; ip neighbour; ip neighbour show proxy; } | grep -c 192.0.2.100
-                """#
+            Self.functions + ShellScript.text("BalancerCluster/one-node-serves-at-its-own-address-and-at-a-pools")
         )
         KubectlScript.compare(
             output,
@@ -98,19 +62,7 @@ struct BalancerClusterTests {
     @Test(.isolatedMachine, .long) func anAddressMovesWhileTheAPIServerIsAway() throws {
         let output = try Self.run(
             at: "fd00:172:30::c8",
-            #"""
-            echo "== away"
-            until_true settled; fault_kill node-1; fail_over kill
-            until_true settled && echo "one holder"
-            echo "== local"
-            node start node-1 >/dev/null
-            change web '{"spec": {"externalTrafficPolicy": "Local"}}'
-            k label node node-1 node.kubernetes.io/exclude-from-external-load-balancers- >/dev/null
-            only_first() { [ "$(holders)" = node-1 ]; }; until_true only_first && answers $host
-            port=$(get web '{.spec.healthCheckNodePort}')
-            health() { node exec $1 -- curl -s -m 1 -o /dev/null -w '%{http_code}' http://localhost:$port/healthz; }
-            until_true prints 200 health node-1 && until_true prints 503 health $holder && echo "healthy on node-1"
-            """#
+            ShellScript.text("BalancerCluster/an-address-moves-while-the-api-server-is-away")
         )
         KubectlScript.compare(
             output,

@@ -95,39 +95,7 @@ struct HighAvailabilityTests {
 
     @Test(.isolatedMachine, .needs("/usr/bin/jq", "/usr/bin/etcdctl", "/usr/bin/pgrep"))
     func upgradesKeepPodsAndBackupsBringAllBack() throws {
-        let output = try Self.run(
-            #"""
-            $M up $F --detach --sample >/dev/null; k create secret generic key --from-literal=a=b >/dev/null
-            mkdir $D/new; cp $M ${M%martlet}containerd-shim-martlet-v1 $D/new
-            fake() { printf '#!/bin/sh\necho "martlet 9 (Kubernetes v1.%s)"' $1 > $D/fake; chmod +x $D/fake; }
-            runs() { readlink /proc/$(cat $D/state/martlet.pid)/exe; }
-            before=$(pods); SERVER=https://127.0.0.1:6443 PKI=$D/data/pki REQUEST_TIMEOUT=60; begin_load
-            echo "== upgraded"
-            $D/new/martlet upgrade apply --data-dir $D/data > $D/upgrade 2>&1 || cat $D/upgrade
-            writes_go_on; runs | sed "s,$D,,"
-            echo "== same"; $M upgrade plan --data-dir $D/data | tail -n 1 | cut -d : -f 1
-            echo "== refused"
-            fake 34; $M upgrade apply $D/fake --data-dir $D/data 2>&1 | tail -n 1
-            echo "== rolled back"
-            fake 32; rm $D/new/martlet; error $M upgrade apply $D/fake --data-dir $D/data
-            writes_go_on; runs | sed "s,$D,,"
-            echo "== load"; end_load
-            echo "== pods"; diff <(echo "$before") <(pods) && echo same
-            echo "== damaged"
-            mkfifo $D/pipe; error $M backup $D/pipe --data-dir $D/data | sed "s,$D,,"
-            $M backup $D/backup.tar --data-dir $D/data >/dev/null; cp -a $D/data/images $D; $M reset $F >/dev/null
-            tar -xf $D/backup.tar -C $D/new; (cd $D/new; sha256sum --quiet -c SHA256SUMS)
-            head -c -20000 $D/backup.tar > $D/cut.tar; error $M restore $D/cut.tar $F | sed "s,$D,,"
-            echo "== restored"
-            cp -a $D/images $D/data; ip address flush up0; ip address add 192.0.2.9/24 dev up0
-            $M restore $D/backup.tar $F --node-name other > $D/restore 2>&1 || cat $D/restore
-            k delete node -l 'kubernetes.io/hostname!=other' >/dev/null; k delete pods --all --force >/dev/null
-            k get secret key -o jsonpath='{.data.a}{"\n"}'; api '' | jq -r '.items[].metadata.name' | missing
-            api '?watch=1&resourceVersion=100000' | jq -r .object.code
-            running() { k get pods -o jsonpath='{..spec.nodeName} {..phase}'; }
-            until_true prints 'other other other Running Running Running' running; running
-            """#
-        )
+        let output = try Self.run(ShellScript.text("HighAvailability/upgrades-keep-pods-and-backups-bring-all-back"))
         let expected = [
             "upgraded": "/new/martlet",
             "same": "This node runs that version already",
@@ -143,31 +111,7 @@ struct HighAvailabilityTests {
 
     @Test(.isolatedMachine, .needs("/usr/bin/jq", "/usr/bin/etcdctl", "/usr/bin/pgrep"), .long)
     func keysAreRotatedOnAllNodes() throws {
-        let output = try Self.run(
-            #"""
-            $M up $F --nodes 4 --control-planes 3 --sample > $D/up 2>&1 || { cat $D/up; exit; }
-            k create secret generic key --from-literal=a=b >/dev/null; before=$(pods); cp $KUBECONFIG $D/old
-            echo "== secrets"
-            at node-2 secrets rotate | grep -c 'new primary key'
-            cat $D/data/nodes/*/pki/encryption.yaml | grep 'name: key' | sort | uniq -c | awk '{ print $1 }' | xargs
-            for name in node-1 node-2 node-3; do
-                k -s https://$(address_of $name):6443 get secret key -o jsonpath='{.data.a}{"\n"}'
-            done
-            echo "== stages"
-            for name in node-1 node-2 node-3; do at $name certs rotate-ca | cut -d : -f 1; done
-            echo "== store"; cp -a $D/data/nodes/node-1/pki/etcd $D/former
-            for name in node-3 node-2 node-1; do at $name certs rotate-store-ca | cut -d : -f 1; done
-            eventually members_at node-2 | wc -l
-            etcdctl --cacert $D/data/nodes/node-1/pki/etcd/ca.crt --cert $D/former/client.crt \
-                --key $D/former/client.key --endpoints https://$(address_of node-1):2379 member list &>/dev/null ||
-                echo refused
-            echo "== rotated"
-            $M up $F >/dev/null
-            for pod in $(k get pods -o name); do eventually kubectl exec $pod -- echo reached; done
-            diff <(echo "$before") <(pods) && echo same
-            k --kubeconfig $D/old --insecure-skip-tls-verify get nodes | grep -c 'must be logged in'
-            """#
-        )
+        let output = try Self.run(ShellScript.text("HighAvailability/keys-are-rotated-on-all-nodes"))
         let expected = [
             "secrets": "1\n3 3\nYg==\nYg==\nYg==",
             "stages": "Stage 1 of 3\nStage 2 of 3\nStage 3 of 3",

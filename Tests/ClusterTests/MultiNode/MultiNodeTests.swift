@@ -8,89 +8,11 @@ import Testing
 struct MultiNodeTests {
     /// first (192.0.2.1) ─ near (192.0.2.2, 198.51.100.1) ─ far (198.51.100.2): far is reached by VXLAN.
     /// `on HOST COMMAND` runs a command there, `at HOST ARGUMENTS` martlet with that host's directories.
-    private static let hosts = #"""
-        hostname first; declare -A host=([first]=$$)
-        on() { local name=$1; shift; nsenter -t ${host[$name]} -n -u "$@" 2>&1; }
-        at() { local name=$1; shift; on $name $M "$@" --data-dir $D/$name --state-dir $D/$name-state; }
-        prints() { local text=$1; shift; "$@" | grep -qE -- "$text"; }
-        for name in near far; do
-            unshare -n -u sh -c "hostname $name; exec sleep infinity" >/dev/null 2>&1 & host[$name]=$!
-            until_true prints $name on $name hostname; on $name ip link set lo up
-        done
-        ip link set up1 netns ${host[near]}
-        ip link add down0 netns ${host[near]} type veth peer name up0 netns ${host[far]}
-        on near sh -c 'ip addr add 192.0.2.2/24 dev up1; ip link set up1 up; ip addr add 198.51.100.1/24 dev down0
-            ip link set down0 up; ip route add default via 192.0.2.3; echo 1 > /proc/sys/net/ipv4/ip_forward'
-        address() {
-            on far sh -c "ip addr flush up0; ip addr add $1/24 dev up0; ip route add default via 198.51.100.1"
-        }
-        on far ip link set up0 up; address 198.51.100.2
+    private static let hosts = ShellScript.text("MultiNode/hosts")
 
-        """#
+    private static let joining = ShellScript.text("MultiNode/joining")
 
-    private static let joining = #"""
-        $M init $F > $D/init 2>&1 || cat $D/init
-        read -r _ join < <(tail -n 1 $D/init)
-        echo "== refused"
-        refusal() { "$@" 2>&1 | sed -nE 's/^Error: (.{1,70}).*/\1/p' | sed 's/: .*//'; }
-        refusal $M init $F
-        refusal at near ${join%:*}:0000
-        refusal at near $join --token abcdef.0123456789abcdef
-        refusal at near $join --node-name first
-        refusal at near $join --node-name kubernetes
-        ls $D | grep -c near
-        echo "== taken"
-        # This Node is not Ready, like one whose certificate has expired: only a token for its name can take it over.
-        kubectl create -f - >/dev/null <<< '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "near"}}'
-        at near $join | grep ^Error | grep -o 'The node near exists'
-        declare -A joins=([far]=$join)
-        joins[near]=$($M token create --node-name near --print-join-command --kubeconfig $KUBECONFIG | cut -c 9-)
-        echo "== joined"
-        $M up $F --detach --sample >/dev/null
-        for name in near far; do
-            mkdir -p $D/$name; cp -a $D/data/images $D/$name; at $name ${joins[$name]} > $D/joined || cat $D/joined
-        done
-        k get nodes --no-headers | awk '{ print $1, $2, $3 }'
-        echo "== tokens"
-        $M token create abcdef.0123456789abcdef --ttl 0 --kubeconfig $KUBECONFIG
-        $M token list --kubeconfig $KUBECONFIG | awk '/^abcdef/ { print $2, $3, $4 }'
-        $M token delete abcdef --kubeconfig $KUBECONFIG
-
-        """#
-
-    private static let serving = #"""
-        echo "== pods"
-        for name in near far; do
-            k run $name --image=martlet.local/hello:1 --port=8080 \
-                --overrides='{"spec": {"nodeName": "'$name'", "terminationGracePeriodSeconds": 1}}' >/dev/null
-            k expose pod $name --port=80 --target-port=8080 >/dev/null
-        done
-        k wait --for=condition=Ready pod/near pod/far --timeout=120s
-        echo "== traffic"
-        fetch() { timeout 20 kubectl exec $1 -- wget -qO- http://$2.default.svc.cluster.local; }
-        far=$(k get service far -o jsonpath='{.spec.clusterIP}')
-        for name in first near far; do eventually on $name curl -sf -m 2 $far; done
-        eventually fetch deploy/hello far; eventually fetch far near; eventually fetch near far
-        echo "== routes"
-        routes() { ip route show proto 77 | awk '{ print $1, $3, substr($5, 1, 6) }'; }
-        routes; k exec far -- cat /sys/class/net/eth0/mtu
-        echo "== repaired"
-        ip link delete $(ip -br link show type vxlan | cut -d ' ' -f 1); ip route flush proto 77
-        address 198.51.100.3
-        eventually curl -sf -m 2 $far; until_true prints 10.244.1.0 routes; routes
-        eventually k exec far -- hostname
-        echo "== restarted"
-        at near stop >/dev/null; at near up --detach | grep -o '^Starting.*'
-        # With the certificate that it has, a node joins again by any token.
-        at far stop >/dev/null; at far $join > $D/joined || cat $D/joined
-        eventually fetch near far
-        k get pods near far -o jsonpath='{..restartCount}'; echo
-        echo "== reset"
-        for name in far near; do at $name reset | tail -n 1; on $name ip route show proto 77; done
-        on far ip -br link show type vxlan
-        k delete node near far; until_true eval '[ -z "$(routes)" ]'; routes; ip -br link show type vxlan
-
-        """#
+    private static let serving = ShellScript.text("MultiNode/serving")
 
     @Test(.isolatedMachine) func nodesJoinAndReachEachOthersPods() throws {
         let output = try IsolatedMachine.run(Self.hosts + Self.joining + Self.serving)

@@ -8,64 +8,7 @@ struct RecoveryTests {
     private static let functions = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .appending(path: "MultiNode/local-cluster.sh").path
 
-    private static let database = #"""
-        hostname first; timeout 100 $M up $F --detach --sample >/dev/null
-        k delete deploy/hello service/hello --now >/dev/null
-        k create -f - >/dev/null <<'YAML'
-        apiVersion: apps/v1
-        kind: StatefulSet
-        metadata: {name: db}
-        spec:
-          serviceName: db
-          selector: {matchLabels: {app: db}}
-          template:
-            metadata: {labels: {app: db}}
-            spec:
-              terminationGracePeriodSeconds: 1
-              securityContext: {runAsUser: 999}
-              containers:
-              - name: c
-                image: martlet.local/hello:1
-                command: [sh, -c, "trap exit TERM; sleep 1000 & wait"]
-                volumeMounts: [{name: data, mountPath: /data}]
-          volumeClaimTemplates:
-          - metadata: {name: data}
-            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
-        YAML
-        insert() { until_true kubectl exec db-0 -- sh -c "umask 077; echo $1 >> /data/rows"; }
-        rows() { eventually kubectl exec db-0 -- cat /data/rows | xargs; }
-        # What a command says beside its steps and its log.
-        said() { "$@" 2>&1 | grep -E '^(The|This|Warning|Error|Nothing|/)' | sed -E "s,$D,,g; s/-[0-9]{10}/-TIME/"; }
-        insert one; insert two; head -c 32 /dev/urandom | base64 > $D/key
-        echo "== leftovers"; touch $D/.martlet-partial-{dead,dead.db,busy} $D/data/store.martlet-partial-dead.db
-        flock $D/.martlet-partial-busy $M backup $D/plain.tar --data-dir $D/data >/dev/null
-        find $D -maxdepth 2 -name '*.martlet-partial-*' -printf '%P\n'
-        echo "== warned"
-        (cd $D/data/volumes/*/data; name=$(printf 'x%.0s' {1..200}); for _ in {1..21}; do mkdir $name; cd $name; done)
-        said $M backup $D/whole.age --data-dir $D/data --volumes --key-file $D/key | sed -E 's/pvc-[-0-9a-f]+/V/'
-        said $M backup $D/key --data-dir $D/data --key-file $D/key; $M backup $D/plain.tar --data-dir $D/data | wc -l
-        said $M restore $D/plain.tar $F --cluster-domain other.test
-        echo "== in place"
-        insert three; k delete statefulset db >/dev/null; $M stop $F >/dev/null
-        said $M restore $D/plain.tar --data-dir $D/data; rows; ls $D/data/store.replaced-* | xargs
-        echo "== refused"
-        said $M restore $D/whole.age $F; head -c -100 $D/whole.age > $D/cut.age
-        said $M restore $D/cut.age $F --key-file $D/key; rows
-        echo "== with volumes"
-        said $M restore $D/whole.age $F --key-file $D/key --volumes | tail -n 1
-        rows; cat $D/data/volumes/.replaced-*/*/data/rows | xargs
-        echo "== reset"
-        cp -a $D/data/images $D; said $M reset --force $F | tail -n 1
-        ls $D/data; cat $D/data/volumes/*/data/rows | xargs
-        said $M reset --delete-volumes $F | tail -n 1; ls $D/data 2>/dev/null
-        echo "== elsewhere"
-        hostname second; ip address flush up0; ip address add 192.0.2.9/24 dev up0
-        mkdir -p $D/data/store; mount -t tmpfs -o size=256m none $D/data/store
-        said $M restore $D/whole.age $F --key-file $D/key --node-name third; cp -a $D/images $D/data
-        said $M restore $D/whole.age $F --key-file $D/key --volumes; rows; k get nodes -o name
-        echo "== own disk"; said $M restore $D/plain.tar $F | tail -n 1; rows
-
-        """#
+    private static let database = ShellScript.text("Recovery/database")
 
     @Test func rowsOutliveRestoresAndAReset() throws {
         let reset = "martlet reset --delete-volumes --data-dir /data --state-dir /state"
@@ -175,24 +118,7 @@ struct RecoveryTests {
 
     @Test func anInterruptedStageIsFinishedAndTheAccountKeyIsReplaced() throws {
         let output = try IsolatedMachine.run(
-            #"""
-            $M init $F > $D/init 2>&1 || { cat $D/init; exit; }
-            stage() { $M certs $1 --data-dir $D/data 2>&1 | cut -d : -f 1; }
-            echo "== interrupted"
-            # A control plane that never follows keeps the stage from ending.
-            echo '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "off",
-                "annotations": {"martlet.io/keys-generation": "0"}}}' | k create -f - >/dev/null
-            $M certs rotate-ca --data-dir $D/data & until_true test -e $D/data/pki/ca-next.crt; kill $!; wait
-            until_true kubectl delete node off; stage rotate-ca; stage rotate-ca
-            echo "== tokens"
-            ask() {
-                curl -s -o /dev/null -w '%{http_code}\n' --cacert $D/data/pki/ca.crt -H "Authorization: Bearer $1" \
-                    https://127.0.0.1:6443/api
-            }
-            old=$(eventually kubectl create token default)
-            stage rotate-sa-key; stage rotate-sa-key; new=$(k create token default); ask $old; ask $new
-            stage rotate-sa-key; ask $old; ask $new
-            """#
+            ShellScript.text("Recovery/an-interrupted-stage-is-finished-and-the-account-key-is-replaced")
         )
         let expected = [
             "interrupted": "Stage 1 of 3\nStage 2 of 3",
