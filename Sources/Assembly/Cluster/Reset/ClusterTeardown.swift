@@ -108,7 +108,7 @@ package struct ClusterTeardown {
 
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }
 
-    /// Removes this node's member from the store, as `kubeadm reset` does, so that it does not count against the quorum.
+    /// Removes this node's member from the store, as `kubeadm reset` does, so that the quorum does not count it.
     /// - Parameter force: go on if the member cannot be removed.
     package func leaveStore(force: Bool) async throws {
         guard let options = self.installed, let membership = try? StoreMembership(options, logger: self.logger),
